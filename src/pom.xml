@@ -31,10 +31,13 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
+    <!-- In Maven's JVM, javac warms up once for all modules. With a toolchain, it is forked anyway. -->
+    <compiler.fork>false</compiler.fork>
     <root>${maven.multiModuleProjectDirectory}</root>
     <!-- the JUnit tags of the tests to run and to leave out; see the profiles faults and release -->
-    <groups/>
+    <it.groups>smoke</it.groups>
     <excludedGroups>faults,release</excludedGroups>
+    <unit.excludedGroups>faults</unit.excludedGroups>
     <!-- the logging of the tests: one line for each failure; their temporary files stay in target/ -->
     <argLine>
       -Djava.util.logging.config.file=${root}/src/tests/testkit/main/resources/logging.properties
@@ -224,11 +227,11 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <fork>true</fork>
+            <fork>${compiler.fork}</fork>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
               <arg>-Werror</arg>
-              <!-- javac runs too briefly for the second compiler to pay off. So does Maven: see .mvn/jvm.config. -->
+              <!-- A forked javac runs too briefly for the second compiler. So does Maven: see .mvn/jvm.config. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- these save a fifth of its processor time -->
@@ -383,6 +386,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
+            <excludedGroups>${unit.excludedGroups}</excludedGroups>
             <workingDirectory>${root}</workingDirectory>
             <!-- -Dtest=... names tests of some modules only -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -400,6 +404,7 @@
           <configuration>
             <workingDirectory>${root}</workingDirectory>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <groups>${it.groups}</groups>
             <!-- the classes before they are shaded -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <!-- each JVM has its own nodes, which its test classes share -->
@@ -532,9 +537,12 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pfaults adds the other tests that each change must pass, in new JVMs after the first tier -->
+      <!-- mvn verify -Pfaults adds the other tests that each change must pass: the slow unit tests, the integration
+           tests without a tag, and then, in new JVMs, those with the tag faults -->
       <id>faults</id>
       <properties>
+        <it.groups/>
+        <unit.excludedGroups/>
         <strict>true</strict>
       </properties>
       <build>
@@ -567,20 +575,6 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Prelease runs all other tests -->
-      <id>release</id>
-      <properties>
-        <groups>release &amp; !own-nodes</groups>
-        <excludedGroups/>
-        <skipUnitTests>true</skipUnitTests>
-        <strict>true</strict>
-        <skipServers>false</skipServers>
-        <maven.javadoc.skip>false</maven.javadoc.skip>
-        <it.timeout>1h</it.timeout>
-        <failsafe.timeout>21600</failsafe.timeout>
-      </properties>
-    </profile>
-    <profile>
       <!-- -Dit.test=... runs only these integration tests, of any tier -->
       <id>named-tests</id>
       <activation>
@@ -589,9 +583,36 @@
         </property>
       </activation>
       <properties>
+        <it.groups/>
         <excludedGroups/>
         <skipUnitTests>true</skipUnitTests>
         <skipServers>false</skipServers>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dtest=... runs slow unit tests too -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Prelease runs all other tests. It comes after named-tests, so that its tags apply to those too. -->
+      <id>release</id>
+      <properties>
+        <it.groups>release &amp; !own-nodes</it.groups>
+        <excludedGroups/>
+        <skipUnitTests>true</skipUnitTests>
+        <strict>true</strict>
+        <skipServers>false</skipServers>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+        <it.timeout>1h</it.timeout>
+        <failsafe.timeout>21600</failsafe.timeout>
       </properties>
     </profile>
     <profile>
@@ -609,6 +630,8 @@
       <id>linters</id>
       <properties>
         <skipLinters>false</skipLinters>
+        <!-- Error Prone needs JVM options -->
+        <compiler.fork>true</compiler.fork>
       </properties>
       <build>
         <plugins>

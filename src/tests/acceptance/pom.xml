@@ -474,7 +474,7 @@
     <profile>
       <id>release</id>
       <properties>
-        <groups>release &amp; !own-nodes &amp; !archive</groups>
+        <it.groups>release &amp; !own-nodes &amp; !archive</it.groups>
         <it.classes>same_thread</it.classes>
         <it.forks>2</it.forks>
         <own-nodes.skip>${skipITs}</own-nodes.skip>

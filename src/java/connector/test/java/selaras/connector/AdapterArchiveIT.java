@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.jar.JarInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the adapter has its own copy of the client under another package name. A server makes
  * the classes of the adapter visible to all applications, and these may contain the client too.
  */
+@Tag("smoke")
 class AdapterArchiveIT {
   @Test
   void archive_eachClass_hasANameThatNoClientHas() throws IOException {

@@ -27,6 +27,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.client.Options;
 import selaras.client.Reservation;
@@ -47,6 +48,7 @@ import selaras.testing.Pause;
  * <p>{@code -Dselaras.closing.rounds} runs more rounds, and {@code -Dselaras.closing.seed} names
  * the first seed.
  */
+@Tag("faults")
 final class EveryWaitEndsTest {
   private static final int ROUNDS = Integer.getInteger("selaras.closing.rounds", 8);
   private static final Duration BOUND = Duration.ofSeconds(60);

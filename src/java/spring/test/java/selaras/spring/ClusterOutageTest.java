@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.NoAnswerException;
 import selaras.testing.Eventually;
 
+@Tag("faults")
 final class ClusterOutageTest {
   private volatile Predicate<ApiCall> isLost = call -> false;
 

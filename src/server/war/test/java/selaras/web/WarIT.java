@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the content of the WAR. */
+@Tag("smoke")
 class WarIT {
   /**
    * Checks that there is a directory with the unpacked name of each library. It prevents the server

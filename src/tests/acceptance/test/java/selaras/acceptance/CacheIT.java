@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import selaras.testing.Eventually;
@@ -19,6 +20,7 @@ import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Answer;
 
 @Isolated
+@Tag("smoke")
 class CacheIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Calls calls = new Calls(cluster.api());

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import selaras.testing.Eventually;
@@ -24,6 +25,7 @@ import selaras.testing.http.Api;
  * further ones make up for those that do not.
  */
 @Isolated
+@Tag("smoke")
 class LeaderKillIT {
   private static final int ROUNDS = Integer.getInteger("selaras.kill.rounds", 1);
   private static final int SPARE_ROUNDS = 4;

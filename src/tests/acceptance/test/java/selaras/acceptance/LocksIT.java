@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.acceptance.Calls.fresh;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Answer;
 
+@Tag("smoke")
 class LocksIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Calls calls = new Calls(cluster.api());

@@ -9,10 +9,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Answer;
 
+@Tag("smoke")
 class QueueIT {
   private final TestCluster cluster = TestCluster.shared();
   private final Calls calls = new Calls(cluster.api());

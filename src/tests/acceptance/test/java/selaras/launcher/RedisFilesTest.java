@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import selaras.testing.Directories;
 import selaras.testing.Processes;
 
 /** Tests {@code payara/node/redis-files.sh}. SupervisorTest starts a real Redis after it. */
+@Tag("faults")
 final class RedisFilesTest {
   /** Tells the scripts where the keeper is, which they otherwise take from the release. */
   static final Map<String, String> KEEPER =

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import selaras.testing.neighbour.RealRedis;
  * Tests how {@code bin/selaras} runs a real Redis beside a node. A shell stands in for the node;
  * ThreeMachinesIT has real ones.
  */
+@Tag("faults")
 final class SupervisorTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String VERDICT = "cluster-config-file";

@@ -13,6 +13,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * different ways. At least one of the three nodes serves at any time. {@code
  * -Dselaras.client.faults=1000} sets the number of failures.
  */
+@Tag("faults")
 final class FailingNodesTest {
   private static final int FAULTS = Integer.getInteger("selaras.client.faults", 40);
   private static final int WORKERS = 20;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,7 @@ import selaras.testing.Eventually;
 
 /** The response of a gateway or of another service decides nothing. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 final class ForeignResponsesTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
 

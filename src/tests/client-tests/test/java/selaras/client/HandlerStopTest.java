@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,6 +27,7 @@ import selaras.testing.Eventually;
 
 /** Tests what a time limit or a shutdown does to the client's handlers. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("faults")
 final class HandlerStopTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
 

@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.client.exceptions.CallInterruptedException;
 import selaras.client.exceptions.LockTimeoutException;
@@ -24,6 +25,7 @@ import selaras.testing.Pause;
  * Tests that locks leave nothing behind when they are acquired, interrupted, renewed and closed in
  * any order. {@code -Dselaras.client.rounds=1000000} sets the number of rounds.
  */
+@Tag("faults")
 final class LockLifeTest {
   private static final int ROUNDS = Integer.getInteger("selaras.client.rounds", 4_000);
   private static final int AT_ONCE = 100;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import selaras.testing.Processes;
  * Checks the files that {@code init} writes. ThreeMachinesIT and ManualTrialIT run clusters from
  * them.
  */
+@Tag("faults")
 final class InitCommandTest {
   private static final String NODES = "a.example,10.0.0.12,[fd00:0::13]";
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A test that never calls {@code await} is, for the watchdog, a paused command line. */
+@Tag("faults")
 final class GuardedProgramTest {
   private static final Duration GRACE = Duration.ofSeconds(1);
   private static final Duration SHORT_LEASE = Duration.ofSeconds(3);

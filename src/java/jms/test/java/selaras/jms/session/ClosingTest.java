@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import selaras.testing.Eventually;
 import selaras.testing.Pause;
 
 /** Tests a close that comes while other threads wait, as that of a shutdown hook does. */
+@Tag("faults")
 final class ClosingTest extends InMemoryFixture {
   private final BlockingQueue<Object> outcomes = new LinkedBlockingQueue<>();
 

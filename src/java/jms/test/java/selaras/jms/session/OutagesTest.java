@@ -21,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import selaras.jms.destination.SelarasTopic;
 import selaras.testing.Eventually;
 
 /** Tests a connection whose calls are lost or refused, or that loses what it holds. */
+@Tag("faults")
 final class OutagesTest extends InMemoryFixture {
   private static final Topic NEWS = new SelarasTopic("news");
   private static final Options BRIEF = Options.defaults().withLease(Duration.ofSeconds(3));

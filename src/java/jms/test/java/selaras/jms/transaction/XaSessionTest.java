@@ -29,6 +29,7 @@ import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ import selaras.client.xa.UnansweredCalls;
 import selaras.client.xa.XidText;
 
 /** Tests what is special to sessions. The adapter's tests cover the protocol of the resource. */
+@Tag("faults")
 class XaSessionTest {
   private static final Xid ONE = XidText.parse("xa-1.AQ.AQ").orElseThrow();
   private static final Xid TWO = XidText.parse("xa-1.Ag.AQ").orElseThrow();

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ import selaras.testing.Eventually;
 import selaras.testing.Listening;
 
 /** The outbox in Spring's transactions, and its auto-configuration. */
+@Tag("faults")
 final class SpringOutboxTest {
   private static final Duration BOUND = Duration.ofMinutes(1);
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobOptions;
 
 /** The outbox on an embedded database. */
+@Tag("faults")
 final class OutboxOnH2Test extends OutboxCases {
   @Test
   void uniqueJobs_areStoredOnce_andAllHandlesGetTheResult() {

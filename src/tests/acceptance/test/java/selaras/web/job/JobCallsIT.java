@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Answer;
@@ -20,6 +21,7 @@ import selaras.testing.http.Api;
  * The calls and members of jobs and joins. In paths and bodies, $ stands for the queue of the test,
  * and an apostrophe for a quotation mark.
  */
+@Tag("smoke")
 final class JobCallsIT {
   private static final String PRODUCE = "/queue/produce/$";
   private static final String ACK = "/queue/ack/$";

@@ -46,6 +46,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ import selaras.testing.Eventually;
 
 /** Tests the HTTP code with servers on this machine. All names resolve to loopback addresses. */
 @Timeout(120)
+@Tag("faults")
 final class WireClientTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final Script ECHO = call -> call.respond(200, textOf(call));

@@ -36,6 +36,7 @@ final class QueueModelIT {
   private static final int SEEDS_FOR_A_THREAD = 100;
 
   @Test
+  @Tag("smoke")
   void fewSeeds_redisBehavesAsTheModel() throws Exception {
     check(Seeds.fixedAndFresh(2, 4), false);
   }

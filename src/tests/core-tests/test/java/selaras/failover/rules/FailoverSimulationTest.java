@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.LongSummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.consensus.roles.Handicap;
 import selaras.testing.Seeds;
@@ -16,6 +17,7 @@ final class FailoverSimulationTest {
   }
 
   @Test
+  @Tag("faults")
   void run_thatEndsWhileAnOldServerRetriesItsCopy_isHealthy() {
     var simulation = new FailoverSimulation(138_088_354, Flaw.NONE);
     simulation.strike();
@@ -53,6 +55,7 @@ final class FailoverSimulationTest {
   }
 
   @Test
+  @Tag("faults")
   void actChosenByTheSeed_withAllRules_endsInHealthAfterFewChanges() {
     OrdinaryAct[] acts = OrdinaryAct.values();
     Seeds.fresh(4).forEach(seed -> check(acts[Math.floorMod(seed, acts.length)], seed));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ import selaras.queue.transaction.TransactionId;
 import selaras.queue.transaction.TransactionOutcome;
 
 /** The record of a job through all that can happen to its message. */
+@Tag("smoke")
 class JobsIT extends JobFixture {
   private static final Duration MOMENT = Duration.ofMillis(1);
   private static final Optional<String> NO_ID = Optional.empty();

@@ -23,6 +23,7 @@ class JoinGraphsIT {
   private static final int AT_ONCE = 6;
 
   @Test
+  @Tag("smoke")
   void eachJoin_endsOnce_afterItsParts_andSendsOneMessage() {
     checkOnOneRedis(Seeds.fixedAndFresh(2, 1), false);
   }

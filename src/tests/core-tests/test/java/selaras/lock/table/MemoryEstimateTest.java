@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphStats;
 
@@ -12,6 +13,7 @@ import org.openjdk.jol.info.GraphStats;
  * Checks that the estimate of a table's memory is at least 95 % of the measured memory, and at most
  * twice as much.
  */
+@Tag("faults")
 final class MemoryEstimateTest {
   private static final int MANY = 5_000;
 

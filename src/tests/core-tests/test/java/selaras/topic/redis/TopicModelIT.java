@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.queue.NewMessage;
 import selaras.queue.ProduceOutcome;
@@ -33,6 +34,7 @@ final class TopicModelIT {
   private static final List<String> COLOURS = List.of("", "red", "green");
 
   @Test
+  @Tag("smoke")
   void oneRedis_eachQueueGetsItsMessagesOnceAndInTheOrderOfTheirKey() {
     try (RealRedis redis = RealRedis.inMemory()) {
       runAll(new RedisSettings(redis.uri(), Duration.ofSeconds(10), 4));

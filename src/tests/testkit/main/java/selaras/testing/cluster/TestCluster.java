@@ -28,9 +28,9 @@ import selaras.testing.neighbour.RealRedis;
  * and tokens. Starting it is expensive, so all tests of a JVM share it: {@link #shared} restarts
  * any part that an earlier test has stopped.
  *
- * <p>In {@code mvn verify}, several classes of tests use the cluster at the same time. So each test
- * has names of its own, and a class that disturbs the others or counts their calls is {@code
- * Isolated}.
+ * <p>Classes without the tag {@code faults} or {@code release} use the cluster at the same time. So
+ * each test has names of its own, and a class that disturbs the others or counts their calls is
+ * {@code Isolated}.
  */
 public final class TestCluster extends ThreeNodes {
   private static final Duration START = Duration.ofMinutes(9);
