@@ -50,7 +50,10 @@
                 <sourceDir>
                   <directory>${root}</directory>
                   <includes>
-                    <include>.ci/*</include>
+                    <include>.ci/benchmarks</include>
+                    <include>.ci/clients</include>
+                    <include>.ci/rotation</include>
+                    <include>.ci/run</include>
                     <include>jmeter/**/*.sh</include>
                     <include>docker/*.sh</include>
                     <include>payara/*.sh</include>
