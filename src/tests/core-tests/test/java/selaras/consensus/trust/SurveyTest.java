@@ -79,6 +79,21 @@ final class SurveyTest {
   }
 
   @Test
+  void canRepair_withHalfOfFourMembers_isFalse() {
+    LogReport sound = report(own.last(), LogPosition.NONE);
+    Set<NodeId> four = Set.of(new NodeId("a"), B, C, new NodeId("d"));
+
+    assertThat(new Survey(four, Map.of(B, sound, C, sound)).canRepair()).isFalse();
+  }
+
+  @Test
+  void witness_isALeaderThatRemembersAnyConfirmedEntry() {
+    assertThat(survey(Map.of(B, report(own.last(), new LogPosition(3, -1)))).hasWitness())
+        .isFalse();
+    assertThat(survey(Map.of(B, report(own.last(), new LogPosition(3, 0)))).hasWitness()).isTrue();
+  }
+
+  @Test
   void peerCommit_outlastsSilence_untilTheMemberDissentsReportsLessOrLeaves() {
     var peers = new PeerCommits();
     Survey ahead = survey(Map.of(B, report(own.last(), LogPosition.NONE)));
