@@ -542,7 +542,7 @@
       <id>faults</id>
       <properties>
         <it.groups/>
-        <unit.excludedGroups/>
+        <unit.excludedGroups>release</unit.excludedGroups>
         <strict>true</strict>
       </properties>
       <build>
@@ -598,7 +598,7 @@
         </property>
       </activation>
       <properties>
-        <unit.excludedGroups/>
+        <unit.excludedGroups>release</unit.excludedGroups>
       </properties>
     </profile>
     <profile>
