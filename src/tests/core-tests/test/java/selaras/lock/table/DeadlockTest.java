@@ -28,6 +28,33 @@ final class DeadlockTest {
   }
 
   @Test
+  void upgrade_thatFitsButWouldCloseACycle_isRefusedAndLeavesTheLockShared() {
+    table.take("l1", "c1", shared("a"));
+    table.take("l2", "c2", exclusive("b"));
+    table.take("l3", "c3", exclusive("c"));
+    assertThat(table.await("w2", "c2", shared("a"), exclusive("c"))).isInstanceOf(Queued.class);
+    assertThat(table.await("w1", "c1", exclusive("b"))).isInstanceOf(Queued.class);
+
+    assertThat(table.take("up", "c1", exclusive("a"))).isInstanceOf(Deadlock.class);
+
+    table.release("l3");
+    assertThat(table.holders("a")).containsExactlyInAnyOrder("c1", "c2");
+  }
+
+  @Test
+  void waitForMore_movesAheadOnceItsHolderGetsTheLock() {
+    table.take("l1", "c1", exclusive("a"));
+    table.await("r2", "c2", shared("a"));
+    table.await("r3", "c3", shared("a"));
+    assertThat(table.await("w2", "c2", exclusive("a"))).isInstanceOf(Queued.class);
+
+    table.release("l1");
+
+    assertThat(table.holders("a")).containsExactly("c2");
+    assertThat(table.waiting("a")).containsExactly("c3");
+  }
+
+  @Test
   void acquire_oneOfSeveralResourcesClosesACycle_isRefused() {
     table.take("l1", "c1", exclusive("a"));
     table.take("l2", "c2", exclusive("b"), exclusive("c"));

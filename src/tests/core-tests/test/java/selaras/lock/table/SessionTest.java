@@ -31,6 +31,15 @@ final class SessionTest {
   }
 
   @Test
+  void open_atTheLimitOfSessions_isRefused() {
+    table.apply(new LockCommand.Configure(new LockLimits(10, 10, 1, 10, 1_000)));
+    open();
+
+    assertThat(table.apply(new LockCommand.OpenSession("", "s2", "c2", 1_000)))
+        .isEqualTo(new LockOutcome.OverLimit("sessions", 1));
+  }
+
+  @Test
   void close_givesTheLocksBackAndEndsTheWaits() {
     open();
     table.ask("l1", "c1", IN_SESSION, exclusive("a"));
