@@ -40,9 +40,7 @@ public interface ServerAccess {
     /** Only finds out whether the server still answers. */
     void ping();
 
-    /**
-     * Returns whether data, role and clock are as at the last reading. Costs less than a reading.
-     */
+    /** Returns whether position, role and clock are as at the last reading. Costs less than one. */
     boolean isUnchanged();
 
     @Override

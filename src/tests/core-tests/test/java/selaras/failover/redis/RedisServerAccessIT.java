@@ -21,6 +21,7 @@ import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Step;
 import selaras.failover.rules.Trust;
 import selaras.store.redis.RedisSettings;
+import selaras.store.redis.RedisStore;
 import selaras.store.redis.ServerInfo;
 import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
@@ -85,7 +86,9 @@ final class RedisServerAccessIT {
               direct.info().contains("state=online")
                   && probe.read().state().keys() > 0
                   && probe.isUnchanged());
-      direct.set("key", "value");
+      direct.publish("heartbeats", "1");
+      assertThat(probe.isUnchanged()).isTrue();
+      direct.hincrBy(RedisStore.POSITION_KEY, "counter", 1); // ends every round trip that writes
       assertThat(probe.isUnchanged()).isFalse();
     }
   }
