@@ -173,6 +173,20 @@ class IdleQueuesIT {
     }
   }
 
+  @Test
+  void waitingConsumer_getsADelayedMessage_withoutAPollOrASweepAfterItsTime() {
+    useQueuesOnce(HOUR);
+    try (var node = new WaitingNode(queues, HOUR, 1, UnaryOperator.identity()).listening()) {
+      queues.produce("plain", "2");
+      queues.nack("plain", queues.take("plain"), Duration.ofMillis(1400));
+      var outcome = node.await("plain");
+      Eventually.holds("it listens", () -> !raw.pubsubChannels("*plain*").isEmpty());
+      queues.work.sweep(IDLE.getFirst());
+
+      assertThat(WaitingNode.body(outcome)).isEqualTo("2");
+    }
+  }
+
   /** Takes two samples, and makes them look years old. */
   private void letRest(Partition partition) {
     String counts = PartitionKeys.part(partition, "counts");
