@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
@@ -27,6 +26,7 @@ import selaras.backup.StoreSnapshot;
 import selaras.failover.redis.CopyGuard;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisSettings;
+import selaras.store.redis.tls.RedisSockets;
 
 /**
  * A connection on which a server sends its snapshot. It uses the socket and the protocol of Jedis,
@@ -54,7 +54,7 @@ final class SyncConnection implements StoreSnapshot {
     this.server = server;
     this.settings = settings;
     this.database = config.getDatabase();
-    this.socket = new DefaultJedisSocketFactory(server, config).createSocket();
+    this.socket = new RedisSockets(server, config).createSocket();
     try {
       this.in = new RedisInputStream(socket.getInputStream());
       this.out = new RedisOutputStream(socket.getOutputStream());

@@ -18,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.failover.node.ServerAccess.UnreachableException;
 import selaras.failover.rules.Sighting.Absence;
+import selaras.store.redis.tls.RedisSockets;
 
 /** One connection to a server, which is never opened again. Not thread-safe. */
 final class ControlConnection implements AutoCloseable {
@@ -32,7 +33,7 @@ final class ControlConnection implements AutoCloseable {
   ControlConnection(String server, JedisClientConfig config, Duration patience) {
     patienceMillis = Math.toIntExact(patience.toMillis());
     try {
-      connection = new Connection(HostAndPort.from(server), config);
+      connection = new Connection(new RedisSockets(HostAndPort.from(server), config), config);
     } catch (JedisException e) {
       throw unreachable(e);
     }

@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
@@ -20,6 +19,7 @@ import redis.clients.jedis.util.RedisOutputStream;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.failover.Position;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.tls.RedisSockets;
 
 /**
  * Writes the keys of a sealed server as {@code RESTORE} commands, which {@code redis-cli --pipe}
@@ -43,8 +43,7 @@ final class RedisExport {
   /** Fails unless the server has the position before and after the export. */
   static void write(String server, JedisClientConfig config, Position position, OutputStream file)
       throws IOException {
-    try (Socket socket =
-        new DefaultJedisSocketFactory(HostAndPort.from(server), config).createSocket()) {
+    try (Socket socket = new RedisSockets(HostAndPort.from(server), config).createSocket()) {
       var export = new RedisExport(socket, file);
       export.logIn(config.getCredentialsProvider().get());
       export.requirePosition(position);

@@ -23,6 +23,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.store.redis.outage.OutageTracker;
+import selaras.store.redis.tls.RedisSockets;
 
 /**
  * The masters of a Redis Cluster, taken from the slot map of one of its nodes. Only a node that
@@ -46,7 +47,8 @@ final class ClusterServers extends ChangingServers {
   @Override
   void refresh() {
     for (HostAndPort node : knownNodes()) {
-      try (Connection connection = new Connection(node, connections.config)) {
+      try (Connection connection =
+          new Connection(new RedisSockets(node, connections.config), connections.config)) {
         if (isUp(connection)) {
           Set<String> before = Set.copyOf(slots.getPrimaryNodes().keySet());
           slots.renewClusterSlots(connection);

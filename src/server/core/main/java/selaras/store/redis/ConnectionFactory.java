@@ -14,6 +14,7 @@ import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.ClusterClock;
 import selaras.store.redis.time.ClockCheck;
+import selaras.store.redis.tls.RedisSockets;
 
 /**
  * Creates connections to Redis according to the settings, and holds what all servers share.
@@ -31,7 +32,9 @@ final class ConnectionFactory implements AutoCloseable {
    */
   private static final class ServerConnections extends ConnectionPool {
     ServerConnections(HostAndPort server, JedisClientConfig config, ConnectionPoolConfig limits) {
-      super(server, config, limits);
+      super(
+          new redis.clients.jedis.ConnectionFactory(new RedisSockets(server, config), config),
+          limits);
     }
 
     @Override
@@ -112,11 +115,15 @@ final class ConnectionFactory implements AutoCloseable {
 
   /** Opens a connection that belongs to no pool. */
   Jedis open(HostAndPort server) {
-    return new Jedis(server, config);
+    return open(server, config);
+  }
+
+  private static Jedis open(HostAndPort server, JedisClientConfig config) {
+    return new Jedis(new RedisSockets(server, config), config);
   }
 
   Jedis openSentinel(HostAndPort sentinel, RedisCredentials login) {
-    return new Jedis(sentinel, config(login, settings.timeout()));
+    return open(sentinel, config(login, settings.timeout()));
   }
 
   /**
@@ -124,7 +131,7 @@ final class ConnectionFactory implements AutoCloseable {
    * maxSilence}.
    */
   Jedis openSubscriber(HostAndPort server, Duration maxSilence) {
-    return new Jedis(server, config(settings.login(), maxSilence));
+    return open(server, config(settings.login(), maxSilence));
   }
 
   private JedisClientConfig config(RedisCredentials login, Duration maxSilence) {

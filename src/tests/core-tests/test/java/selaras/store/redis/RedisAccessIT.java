@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import selaras.ManualPage;
+import selaras.failover.redis.RedisServerAccess;
 import selaras.lock.MirrorStore;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.store.StoreUnavailableException;
@@ -169,6 +170,27 @@ class RedisAccessIT {
   @Test
   void tls_bothCertificatesTrusted_works() {
     worksWith(mutualTls());
+  }
+
+  /** The timeouts are far longer than the test's wait, so a close must not wait for one. */
+  @Test
+  void tls_connectionsToASilentServer_closeWithoutATimeout() {
+    Duration hour = Duration.ofHours(1);
+    Map<String, String> keys = mutualTls();
+    keys.put("redis.timeout_ms", "" + hour.toMillis());
+    var access = new RedisServerAccess(RedisBackedNode.settings(keys), hour);
+    var probe = access.probe("127.0.0.1:" + tlsPort);
+    probe.ping();
+    RedisStore store = store(keys);
+    assertThat(store.isReachable()).isTrue();
+
+    encrypted.pause();
+    try {
+      assertThat(runAsync(probe::close)).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(runAsync(store::close)).succeedsWithin(Duration.ofMinutes(1));
+    } finally {
+      encrypted.resume();
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import selaras.async.Task;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
+import selaras.store.redis.tls.RedisSockets;
 
 /**
  * Warns while the disk of this node's server is too small, and runs the {@link KeeperLink}. The
@@ -84,7 +85,7 @@ public final class OwnDiskWatch implements AutoCloseable {
 
   private void readFigures() {
     if (connection == null) {
-      connection = new Jedis(HostAndPort.from(own), config);
+      connection = new Jedis(new RedisSockets(HostAndPort.from(own), config), config);
     }
     Map<String, String> settings = connection.configGet("dir", "appenddirname", MIN_REWRITE);
     ServerInfo info = ServerInfo.parse(connection.info());

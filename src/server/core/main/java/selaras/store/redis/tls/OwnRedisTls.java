@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
@@ -176,7 +175,7 @@ public final class OwnRedisTls {
   }
 
   private SSLSocket connect() throws IOException {
-    var socket = (SSLSocket) new DefaultJedisSocketFactory(address, config).createSocket();
+    var socket = (SSLSocket) new RedisSockets(address, config).createSocket();
     try {
       socket.startHandshake();
       presented =

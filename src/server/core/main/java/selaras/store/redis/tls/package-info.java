@@ -1,2 +1,2 @@
-/** Passes renewed certificates on to the Redis server beside a node. */
+/** Opens TLS connections to Redis, and passes renewed certificates on to a node's own server. */
 package selaras.store.redis.tls;
