@@ -28,13 +28,13 @@ final class HeldRowsTest {
 
   private final JdbcTemplate sql = new JdbcTemplate(pool);
   private final Declarations ofWriter = newDeclarations();
+  private final Declarations.Pending pendingOfWriter = ofWriter.begin((isTopic, name) -> true);
   private final HeldRows writer = instance(ofWriter);
   private final HeldRows older = instance(newDeclarations());
 
   @BeforeEach
   void writeRow() {
     new ResourceDatabasePopulator(new ClassPathResource("h2.sql", Outbox.class)).execute(pool);
-    ofWriter.begin((isTopic, name) -> true);
     clock.addAndGet(TimeUnit.HOURS.toNanos(1));
     sql.update(
         "insert into selaras_outbox (destination, message_id, entry, refused, error)"
@@ -92,5 +92,61 @@ final class HeldRowsTest {
 
     pending.end();
     assertThat(isHeldAfterRunning(older, successor)).isFalse();
+  }
+
+  @Test
+  void writer_releasesItsRowsAsSoonAsItHasDeclared() throws SQLException {
+    assertThat(writer.review()).isFalse();
+
+    pendingOfWriter.end();
+    assertThat(writer.review()).as("before the next review is due").isFalse();
+    writer.noteDeclarations();
+    assertThat(writer.review()).isTrue();
+    assertThat(countHeld()).isZero();
+  }
+
+  @Test
+  void transaction_thatOutlastsTheDeclarations_hasItsRowsReleasedAtItsEnd() throws SQLException {
+    assertThat(writer.review()).isFalse();
+
+    pendingOfWriter.end();
+    writer.noteTransaction("topic:t");
+    assertThat(writer.review()).isTrue();
+  }
+
+  @Test
+  void manyRows_areReleasedOverConsecutiveReviews() throws SQLException {
+    sql.update(
+        "insert into selaras_outbox (destination, message_id, entry, refused, error)"
+            + " select 'topic:t', x, '{}', true, ? from system_range(1, ?)",
+        writer.mark(),
+        20 * OutboxTable.PAGE);
+    pendingOfWriter.end();
+
+    assertThat(writer.review()).isTrue();
+    assertThat(countHeld()).isOne();
+    assertThat(writer.review()).isTrue();
+    assertThat(countHeld()).isZero();
+  }
+
+  @Test
+  void outageOfTheDatabase_doesNotCountAsTheSilenceOfTheWriter() throws SQLException {
+    older.review();
+    clock.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    older.review();
+    assertThat(older.orphans()).as("after a call that blocked").isEmpty();
+
+    clock.addAndGet(TimeUnit.SECONDS.toNanos(10));
+    older.restartWatch();
+    older.review();
+    assertThat(older.orphans()).as("after a call that failed").isEmpty();
+
+    clock.addAndGet(TimeUnit.SECONDS.toNanos(10));
+    older.review();
+    assertThat(older.orphans()).containsExactly(writer.mark());
+  }
+
+  private int countHeld() {
+    return sql.queryForObject("select count(*) from selaras_outbox where refused", Integer.class);
   }
 }
