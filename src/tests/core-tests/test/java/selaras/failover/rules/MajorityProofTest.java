@@ -7,6 +7,7 @@ import static selaras.failover.rules.Situations.foreign;
 import static selaras.failover.rules.Situations.inMemory;
 import static selaras.failover.rules.Situations.loaded;
 import static selaras.failover.rules.Situations.master;
+import static selaras.failover.rules.Situations.misconfigured;
 import static selaras.failover.rules.Situations.replica;
 import static selaras.failover.rules.Situations.sealed;
 
@@ -91,5 +92,29 @@ final class MajorityProofTest {
       proof.update(Situations.of(SERVING, states, ++now));
       assertThat(proof.trustedLinks(7)).as("%s", unfit).isEmpty();
     }
+  }
+
+  @Test
+  void trustedLinks_onceAReplicaIsMisconfigured_isEmpty() {
+    ServerState master = master(100, 2, "b", "c");
+    see(master);
+    see(master);
+    proof.update(Situations.of(SERVING, Map.of("a", master), ++now));
+    assertThat(proof.trustedLinks(7)).as("while the replicas do not answer").hasValue(2);
+
+    var states = Map.of("a", master, "b", misconfigured(replica(7, 100)));
+    proof.update(Situations.of(SERVING, states, ++now));
+    assertThat(proof.trustedLinks(7)).isEmpty();
+  }
+
+  @Test
+  void master_isFollowed_onlyByALinkedReplicaWithTheEpochOnDisk() {
+    assertThat(isFollowedBy(replica(7, 100))).isTrue();
+    assertThat(isFollowedBy(inMemory(replica(7, 100)))).isFalse();
+    assertThat(isFollowedBy(awaitingCopy(100, ServerState.Link.DOWN))).isFalse();
+  }
+
+  private static boolean isFollowedBy(ServerState b) {
+    return MajorityProof.isFollowed(Situations.of(SERVING, Map.of("a", master(100, 1), "b", b), 1));
   }
 }

@@ -12,11 +12,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import selaras.cluster.NodeId;
 import selaras.consensus.Replicated;
 import selaras.failover.Position;
 import selaras.lock.ReplicatedLocks;
+import selaras.lock.table.LockCodec;
+import selaras.lock.table.LockCommand;
 
 final class MasterRegisterTest {
   private static final MasterRecord FIRST =
@@ -30,7 +34,8 @@ final class MasterRegisterTest {
           "w");
 
   private final ReplicatedLocks locks = new ReplicatedLocks(List.of());
-  private final MasterRegister register = new MasterRegister(locks, () -> {});
+  private final AtomicInteger announced = new AtomicInteger();
+  private final MasterRegister register = new MasterRegister(locks, announced::incrementAndGet);
 
   private boolean write(MasterRecord record) {
     return MasterRegister.isWritten(register.apply(1, MasterRegister.command(record)));
@@ -98,6 +103,7 @@ final class MasterRegisterTest {
       assertThat(register.record()).isEqualTo(snapshot == with ? FIRST : MasterRecord.EMPTY);
       assertThat(in.available()).isZero();
     }
+    assertThat(announced).as("one write and two restores").hasValue(3);
   }
 
   @Test
@@ -105,5 +111,31 @@ final class MasterRegisterTest {
     write(FIRST);
     assertThat(register.afterLoss(snapshot(register), 9))
         .isEqualTo(locks.afterLoss(snapshot(locks), 9));
+  }
+
+  @Test
+  void apply_everyKindOfChange_isWrittenAndAnnounced() {
+    List<UnaryOperator<MasterRecord>> changes =
+        List.of(
+            it -> it.withServer(new NodeId("m"), "h:2"),
+            it -> it.recovering(Position.NONE),
+            it -> it.chosen(FIRST.reign(), FIRST.voters()),
+            it -> it.serving(FIRST.voters()),
+            it -> it.withoutServer(new NodeId("m")));
+    for (UnaryOperator<MasterRecord> change : changes) {
+      assertThat(write(change.apply(register.record()))).isTrue();
+    }
+    assertThat(announced).hasValue(changes.size());
+  }
+
+  @Test
+  void apply_commandOfTheLocks_isPassedOn() throws IOException {
+    byte[] tick = LockCodec.encode(new LockCommand.Tick());
+    var alone = new ReplicatedLocks(List.of());
+    alone.advance(1, 500);
+    register.advance(1, 500);
+
+    assertThat(register.apply(1, tick)).isEqualTo(alone.apply(1, tick));
+    assertThat(snapshot(register)).isEqualTo(snapshot(alone));
   }
 }

@@ -103,4 +103,32 @@ final class SituationTest {
         .isFalse();
     assertThat(serving(Map.of("a", master(100, 2), "b", replica)).isAtRest()).isFalse();
   }
+
+  private static Situation withMaster(Sighting sighting) {
+    return new Situation(SERVING, Situations.MEMBERS, Map.of("a", sighting), 1);
+  }
+
+  @Test
+  void master_thatMayOnlyBeLate_hasNoFault() {
+    assertThat(withMaster(new Sighting.Failed("silent", Sighting.Absence.BRIEF)).masterFault())
+        .isEmpty();
+  }
+
+  @Test
+  void master_isComparedWithTheFloorAtTheTimeOfItsProbe() {
+    var early = new Sighting.Answered(master(90, 2), new Position(7, 90), 1, 1, 0);
+
+    assertThat(withMaster(early).masterFault()).isEmpty();
+  }
+
+  @Test
+  void servingMaster_withoutItsEpoch_hasAFault() {
+    MasterRecord later =
+        SERVING
+            .chosen(new MasterRecord.Reign(8, "a", "run", "ours"), SERVING.voters())
+            .serving(SERVING.voters());
+
+    assertThat(Situations.of(later, Map.of("a", master(100, 2)), 1).masterFault())
+        .hasValue("its data were replaced");
+  }
 }

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import selaras.cluster.NodeId;
 import selaras.failover.Position;
 import selaras.failover.rules.ServerState.Link;
@@ -310,5 +312,93 @@ final class SteeringTest {
         Map.of(
             "a", master(200, 4), "b", replica(7, 200), "c", replica(7, 100), "d", replica(7, 100));
     assertThat(steer(five, states).orElseThrow().reason()).contains("replicas get nothing");
+  }
+
+  private static MasterRecord chosenForEpochEight() {
+    return SERVING.chosen(new MasterRecord.Reign(8, "a", "run", "ours"), SERVING.voters());
+  }
+
+  /** Another leader may have lifted the seals in between. */
+  @Test
+  void next_secondElection_sealsTheServersAgain() {
+    var states = Map.of("b", sealed(7, 100), "c", sealed(7, 100));
+    assertThat(steer(SERVING.electing("first"), states)).isPresent();
+    steps.clear();
+    assertThat(steer(chosenForEpochEight().electing("second"), states)).isPresent();
+    assertThat(steps).contains(new Step.Seal("b"), new Step.Seal("c"));
+  }
+
+  @Test
+  void next_chosenMasterNeverWritesItsEpoch_isPromotedAndThenReplaced() {
+    MasterRecord chosen = chosenForEpochEight();
+    var states = Map.of("a", sealed(7, 100), "b", sealed(7, 100), "c", sealed(7, 100));
+    now = Duration.ofHours(1).toNanos();
+    assertThat(steer(chosen, states, 20)).isEmpty();
+    assertThat(steps).contains(new Step.Promote(chosen.reign(), 0));
+    assertThat(steer(chosen, states, 3).orElseThrow().reason()).endsWith("it does not take over");
+  }
+
+  @Test
+  void next_chosenMaster_servesOnlyOnceItAndAMajorityHaveTheEpochOnDisk() {
+    MasterRecord chosen = SERVING.chosen(SERVING.reign(), SERVING.voters());
+    ServerState master = master(100, 2, "b", "c");
+    ServerState filled = replica(7, 100);
+    assertThat(steer(chosen, Map.of("a", inMemory(master), "b", filled, "c", filled), 5)).isEmpty();
+    assertThat(steer(chosen, Map.of("a", master, "b", inMemory(filled)), 10)).isEmpty();
+    assertThat(steer(chosen, Map.of("a", master, "b", filled), 1).orElseThrow().isServing())
+        .isTrue();
+  }
+
+  @Test
+  void next_votersAreBeyondTheirFloors_raisesThemOnceASecond() {
+    steer(SERVING, Map.of("a", master(200, 1, "b"), "b", replica(7, 200)), 25);
+    var floors = new TreeMap<>(SERVING.voters());
+    floors.putAll(Map.of("a", new Position(7, 200), "b", new Position(7, 200)));
+    assertThat(steps).filteredOn(new Step.Write(SERVING.serving(floors))::equals).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"120, 120, 2", "120, 100, 3", "100, 100, 5"})
+  void next_electionBesideAWorkingMaster_letsItsReplicasCatchUpBriefly(long b, long c, int turns) {
+    now = Duration.ofHours(1).toNanos();
+    var states = Map.of("a", master(120, 2, "b", "c"), "b", replica(7, b), "c", replica(7, c));
+    steer(SERVING.electing("test"), states, 6);
+    assertThat(steps.indexOf(new Step.Hold("a"))).isEqualTo(turns);
+  }
+
+  @Test
+  void next_replicasConnectAgainAndAgainInVain_endsTheEpoch() {
+    ServerState waiting = awaitingCopy(100, Link.DOWN);
+    assertThat(steer(SERVING, Map.of("a", master(100, 2), "b", waiting, "c", waiting))).isEmpty();
+    assertThat(steer(SERVING, Map.of("a", master(100, 10), "b", waiting, "c", waiting))).isEmpty();
+    ServerState linked = inMemory(replica(7, 100));
+    assertThat(steer(SERVING, Map.of("a", master(100, 11), "b", linked, "c", waiting))).isEmpty();
+    var states = Map.of("a", master(100, 11), "b", waiting, "c", waiting);
+    assertThat(steer(SERVING, states).orElseThrow().reason()).endsWith("its copies fill nobody");
+  }
+
+  @Test
+  void next_noReplicaCanReadTheMastersCopy_endsTheEpoch() {
+    ServerState failed = afterFailedCopy(sealed(7, 100));
+    var states = Map.of("a", upgraded(master(100, 2)), "b", failed, "c", failed);
+    assertThat(steer(SERVING, states).orElseThrow().reason()).endsWith("cannot read its copy");
+  }
+
+  @Test
+  void next_unloadedDiskBesideAMaster_isRestartedOnlyIfItCannotCopyIt() {
+    ServerState unloaded = afterFailedCopy(withoutPosition(0));
+    ServerState master = master(100, 1, "b");
+    steer(SERVING, Map.of("a", master, "b", replica(7, 100), "c", unloaded), 10);
+    assertThat(steps).doesNotContain(new Step.Restart("c"));
+    steer(SERVING, Map.of("a", upgraded(master), "b", replica(7, 100), "c", unloaded), 10);
+    assertThat(steps).contains(new Step.Restart("c"));
+  }
+
+  @Test
+  void next_newMemberIsFilled_endsTheEpoch() {
+    ServerState filled = replica(7, 100);
+    var states = Map.of("a", master(100, 3), "b", filled, "c", filled, "d", filled);
+    assertThat(steer(SERVING.withServer(new NodeId("d"), "d"), states).orElseThrow().reason())
+        .isEqualTo("the servers that vote have changed");
   }
 }
