@@ -9,6 +9,7 @@ import static selaras.failover.rules.Situations.loaded;
 import static selaras.failover.rules.Situations.master;
 import static selaras.failover.rules.Situations.misconfigured;
 import static selaras.failover.rules.Situations.replica;
+import static selaras.failover.rules.Situations.replicaOf;
 import static selaras.failover.rules.Situations.sealed;
 
 import java.util.List;
@@ -116,5 +117,14 @@ final class MajorityProofTest {
 
   private static boolean isFollowedBy(ServerState b) {
     return MajorityProof.isFollowed(Situations.of(SERVING, Map.of("a", master(100, 1), "b", b), 1));
+  }
+
+  @Test
+  void trustedLinks_withAReplicaOfAnotherMaster_isEmpty() {
+    var states = Map.of("a", master(100, 1, "b"), "b", replicaOf("c", 100));
+    proof.update(Situations.of(SERVING, states, 1));
+    proof.update(Situations.of(SERVING, states, 2));
+
+    assertThat(proof.trustedLinks(7)).isEmpty();
   }
 }

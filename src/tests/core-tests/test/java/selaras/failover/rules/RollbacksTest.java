@@ -120,4 +120,17 @@ final class RollbacksTest {
     }
     assertThat(rollbacks.relaxGuard(all)).isEmpty();
   }
+
+  @Test
+  void epochOfTheLog_isInAHistory_onlyWithTheSameMaster() {
+    EpochHistory reused = ofEpoch(7, "other", Position.NONE);
+    EpochHistory unnamed = ofEpoch(7, "", Position.NONE);
+
+    assertThat(List.of(OF_MASTER, reused, unnamed))
+        .map(it -> it.includes(SERVING.reign()))
+        .containsExactly(true, false, false);
+    assertThat(List.of(OF_MASTER, reused, unnamed))
+        .map(it -> it.contradicts(SERVING.reign()))
+        .containsExactly(false, true, false);
+  }
 }

@@ -131,4 +131,16 @@ final class SituationTest {
     assertThat(Situations.of(later, Map.of("a", master(100, 2)), 1).masterFault())
         .hasValue("its data were replaced");
   }
+
+  /** Such data would let a full disk be emptied, whatever the others have. */
+  @Test
+  void data_areFromBeforeARecovery_onlyIfTheirEpochIsEarlier() {
+    MasterRecord recovered =
+        SERVING.recovering(Position.NONE).chosen(SERVING.reign(), SERVING.voters());
+    Situation now = Situations.of(recovered, Map.of(), 1);
+
+    assertThat(now.isFromBeforeRecovery(sealed(6, 100))).isTrue();
+    assertThat(now.isFromBeforeRecovery(sealed(7, 1))).isFalse();
+    assertThat(now.isFromBeforeRecovery(withoutPosition(0))).isFalse();
+  }
 }

@@ -59,6 +59,10 @@ final class Situations {
     return state(epoch, counter, new ServerState.Replica("a", ServerState.Link.UP));
   }
 
+  static ServerState replicaOf(String master, long counter) {
+    return state(7, counter, new ServerState.Replica(master, ServerState.Link.UP));
+  }
+
   static ServerState awaitingCopy(long counter, ServerState.Link link) {
     return state(7, counter, new ServerState.Replica("a", link));
   }
