@@ -188,4 +188,23 @@ final class LockTermsTest {
     shallow.join();
     assertThat(table.endOf("w" + (holders - 1))).isInstanceOf(LockOutcome.Granted.class);
   }
+
+  @Test
+  void forcedRelease_duringADelay_servesTheNextAtOnce() {
+    table.ask("l1", "c1", DELAYED, exclusive("a"));
+    table.await("w2", "c2", exclusive("a"));
+    table.table.advance(1_000);
+    table.apply(new LockCommand.ForceRelease("", "a"));
+    assertThat(table.holders("a")).containsExactly("c2");
+  }
+
+  @Test
+  void reader_behindOneThatWaitsElsewhere_isServed() {
+    table.take("l1", "c1", exclusive("a"));
+    table.take("l2", "c1", exclusive("b"));
+    table.await("w2", "c2", shared("a"), shared("b"));
+    table.await("w3", "c3", shared("a"));
+    table.release("l1");
+    assertThat(table.holders("a")).containsExactly("c3");
+  }
 }
