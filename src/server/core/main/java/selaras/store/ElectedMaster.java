@@ -20,7 +20,7 @@ public interface ElectedMaster<E extends ElectedMaster.EpochRecord> {
     int majority();
   }
 
-  /** For so long after a master has ceased to serve, calls wait for the next one. */
+  /** For so long after a master has failed, calls wait for the next one. */
   Duration CHANGE_MAX = Duration.ofMillis(1_500);
 
   /** Returns the record as this node knows it. Never blocks. */

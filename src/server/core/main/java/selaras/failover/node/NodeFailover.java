@@ -252,6 +252,8 @@ public final class NodeFailover
     MasterRecord latest = record;
     if (!latest.isServing()) {
       lookout.await(() -> record.isServing(), servedUntil + CHANGE_NANOS);
+      // a stopping node waits this long for its successor, so calls do too
+      lookout.await(() -> !record.isHandingOver(), servedUntil + HAND_OVER_MAX.toNanos());
       latest = record;
     }
     if (!latest.isServing()) {
@@ -378,7 +380,7 @@ public final class NodeFailover
       boolean isWritten =
           ended.isServing()
               && ended.master().equals(own)
-              && log.write(ended.electing(self + " stops"))
+              && log.write(ended.handingOver(self))
                   .completeOnTimeout(false, deadline - lookout.now(), TimeUnit.NANOSECONDS)
                   .exceptionally(failure -> false)
                   .join();

@@ -29,6 +29,9 @@ public record MasterRecord(
     String reason)
     implements ElectedMaster.EpochRecord {
 
+  /** The end of the stored reason for an election that a stopping node has begun. */
+  private static final String STOPS = " stops";
+
   /** The record of a log to which no node has written one. */
   public static final MasterRecord EMPTY =
       new MasterRecord(
@@ -139,6 +142,15 @@ public record MasterRecord(
   /** Ends the epoch, and begins an election. */
   public MasterRecord electing(String why) {
     return new MasterRecord(revision + 1, servers, voters, Phase.ELECTING, reign, recovery, why);
+  }
+
+  /** Ends the epoch, because the master's node is about to stop. */
+  public MasterRecord handingOver(NodeId stopping) {
+    return electing(stopping + STOPS);
+  }
+
+  public boolean isHandingOver() {
+    return !isServing() && reason.endsWith(STOPS);
   }
 
   /** Ends the epoch, and begins an election that needs only one server with this position. */

@@ -3,13 +3,16 @@ package selaras.failover.node;
 import java.io.IOException;
 import java.io.OutputStream;
 import selaras.failover.Position;
+import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Sighting;
+import selaras.failover.rules.Step;
 
 /** One node's access to the servers, whose probes a test can make fail. Thread-safe. */
 final class BlindableAccess implements ServerAccess {
   private final ServerAccess real;
   private volatile boolean isBlind;
   private volatile boolean canConnect = true;
+  private volatile boolean canSteer = true;
   private volatile String hidden = "";
 
   BlindableAccess(ServerAccess real) {
@@ -23,6 +26,11 @@ final class BlindableAccess implements ServerAccess {
   /** Connections that are open keep working. */
   void setCanConnect(boolean canConnect) {
     this.canConnect = canConnect;
+  }
+
+  /** Without steps on the servers, no election can end. */
+  void setCanSteer(boolean canSteer) {
+    this.canSteer = canSteer;
   }
 
   private void requireConnection() {
@@ -78,7 +86,21 @@ final class BlindableAccess implements ServerAccess {
   @Override
   public Hold hold(String server) {
     requireConnection();
-    return real.hold(server);
+    Hold hold = real.hold(server);
+    return new Hold() {
+      @Override
+      public ServerState take(Step.OnServer step) {
+        if (!canSteer) {
+          throw new UnreachableException("it does not answer", Sighting.Absence.BRIEF, null);
+        }
+        return hold.take(step);
+      }
+
+      @Override
+      public void close() {
+        hold.close();
+      }
+    };
   }
 
   @Override

@@ -109,6 +109,23 @@ final class NodeFailoverIT {
   }
 
   @Test
+  void calls_duringASlowHandOver_waitAsLongAsTheStoppingNode() {
+    cluster.machines.forEach(it -> it.access().setCanSteer(false));
+    long begun = System.nanoTime();
+    var stopping =
+        CompletableFuture.runAsync(master.failover()::handOver, Thread.ofPlatform()::start);
+    try {
+      Eventually.holds("the epoch ends", BOUND, () -> !third.failover().record().isServing());
+
+      assertThatThrownBy(third.failover()::awaitServing).hasMessageContaining("no master");
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(3));
+    } finally {
+      cluster.machines.forEach(it -> it.access().setCanSteer(true));
+      stopping.join();
+    }
+  }
+
+  @Test
   void awaitStored_afterAHandOver_confirmsWhatTheNextEpochHasTakenOver() {
     set("before", "1");
     var ended = third.failover().record();
