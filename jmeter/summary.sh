@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Turns a results file of the load plan into the table of jmeter/README.md#everyday-load, from the samples alone.
+# Turns a results file of the load plan into a table of its calls, from the samples alone.
 set -euo pipefail
 
 case ${1:-} in -h | --help) echo 'usage: jmeter/summary.sh [RESULTS.csv]; the default is the last run'; exit ;; esac
