@@ -26,7 +26,7 @@ import selaras.backup.StoreSnapshot;
 import selaras.failover.redis.CopyGuard;
 import selaras.store.redis.RedisMode;
 import selaras.store.redis.RedisSettings;
-import selaras.store.redis.tls.RedisSockets;
+import selaras.store.redis.sockets.RedisSockets;
 
 /**
  * A connection on which a server sends its snapshot. It uses the socket and the protocol of Jedis,

@@ -18,7 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.failover.node.ServerAccess.UnreachableException;
 import selaras.failover.rules.Sighting.Absence;
-import selaras.store.redis.tls.RedisSockets;
+import selaras.store.redis.sockets.RedisSockets;
 
 /** One connection to a server, which is never opened again. Not thread-safe. */
 final class ControlConnection implements AutoCloseable {

@@ -19,7 +19,7 @@ import redis.clients.jedis.util.RedisOutputStream;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.failover.Position;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.tls.RedisSockets;
+import selaras.store.redis.sockets.RedisSockets;
 
 /**
  * Writes the keys of a sealed server as {@code RESTORE} commands, which {@code redis-cli --pipe}

@@ -23,7 +23,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import selaras.store.redis.outage.OutageTracker;
-import selaras.store.redis.tls.RedisSockets;
+import selaras.store.redis.sockets.RedisSockets;
 
 /**
  * The masters of a Redis Cluster, taken from the slot map of one of its nodes. Only a node that

@@ -13,8 +13,8 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.ClusterClock;
+import selaras.store.redis.sockets.RedisSockets;
 import selaras.store.redis.time.ClockCheck;
-import selaras.store.redis.tls.RedisSockets;
 
 /**
  * Creates connections to Redis according to the settings, and holds what all servers share.

@@ -16,7 +16,7 @@ import selaras.async.Task;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
-import selaras.store.redis.tls.RedisSockets;
+import selaras.store.redis.sockets.RedisSockets;
 
 /**
  * Warns while the disk of this node's server is too small, and runs the {@link KeeperLink}. The

@@ -27,6 +27,7 @@ import selaras.pem.PemSource;
 import selaras.pem.TlsFiles;
 import selaras.pem.Validity;
 import selaras.store.redis.RedisSettings;
+import selaras.store.redis.sockets.RedisSockets;
 
 /**
  * Makes this node's Redis reload its TLS files once the node has accepted them, and observes which

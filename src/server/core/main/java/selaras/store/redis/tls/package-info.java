@@ -1,2 +1,2 @@
-/** Opens TLS connections to Redis, and passes renewed certificates on to a node's own server. */
+/** Passes renewed certificates on to the Redis server beside a node. */
 package selaras.store.redis.tls;

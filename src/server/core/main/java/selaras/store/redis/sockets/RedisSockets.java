@@ -1,4 +1,4 @@
-package selaras.store.redis.tls;
+package selaras.store.redis.sockets;
 
 import java.io.IOException;
 import java.net.Socket;

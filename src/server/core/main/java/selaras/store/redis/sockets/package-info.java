@@ -1,0 +1,2 @@
+/** Opens the sockets of all connections to Redis. */
+package selaras.store.redis.sockets;
