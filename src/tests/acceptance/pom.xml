@@ -22,6 +22,8 @@
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <!-- Most tests wait for the one cluster of their JVM, so their classes run side by side. -->
     <it.classes>concurrent</it.classes>
+    <!-- the unit tests of the outbox mostly wait -->
+    <unit.forks>3</unit.forks>
   </properties>
 
   <dependencies>
