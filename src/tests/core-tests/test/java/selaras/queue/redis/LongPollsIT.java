@@ -106,10 +106,16 @@ class LongPollsIT {
     Delivery again = deliveries(waiting).get(0);
     assertThat(again.deliveries()).isEqualTo(2);
 
-    waiting = here.await(queue);
-    there.redis.nack(queue, again, Duration.ofMillis(1));
-    Eventually.holds("it is due", () -> there.redis.work.sweep(new Partition(queue, 0)) == 1);
-    assertThat(deliveries(waiting).get(0).deliveries()).isEqualTo(3);
+    CompletableFuture<ConsumeOutcome> next = here.await(queue);
+    there.redis.nack(queue, again, Duration.ofMillis(100));
+    // the delay is ended by a sweep, or by the waiter's own look if that comes first
+    Eventually.holds(
+        "the waiter is woken",
+        () -> {
+          there.redis.work.sweep(new Partition(queue, 0));
+          return next.isDone();
+        });
+    assertThat(deliveries(next).get(0).deliveries()).isEqualTo(3);
   }
 
   @Test
