@@ -21,6 +21,8 @@ import selaras.selector.Selector;
  * @param order how the call departs from the usual order of deliveries
  * @param selector chooses the messages; the others stay in their places. It goes only with the
  *     usual order
+ * @param reservedBytes the heap that is set aside for the messages, which they do not exceed; 0 if
+ *     the caller bounds its memory in another way
  */
 public record Consume(
     int max,
@@ -30,7 +32,8 @@ public record Consume(
     boolean waits,
     Order order,
     Optional<Selector> selector,
-    Caller caller) {
+    Caller caller,
+    long reservedBytes) {
   /**
    * What the receipts say about the caller.
    *
@@ -93,11 +96,13 @@ public record Consume(
         false,
         Order.USUAL,
         Optional.empty(),
-        Caller.of(Owner.NOBODY));
+        Caller.of(Owner.NOBODY),
+        0);
   }
 
   public Consume by(Caller other) {
-    return new Consume(max, visibility, autoAck, requestId, waits, order, selector, other);
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, order, selector, other, reservedBytes);
   }
 
   public Consume withCallerMark(String mark) {
@@ -110,15 +115,22 @@ public record Consume(
   }
 
   public Consume selecting(Optional<Selector> wanted) {
-    return new Consume(max, visibility, autoAck, requestId, waits, order, wanted, caller);
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, order, wanted, caller, reservedBytes);
   }
 
   public Consume waiting() {
-    return new Consume(max, visibility, autoAck, requestId, true, order, selector, caller);
+    return new Consume(
+        max, visibility, autoAck, requestId, true, order, selector, caller, reservedBytes);
   }
 
   public Consume atMost(int messages) {
-    return new Consume(messages, visibility, autoAck, requestId, waits, order, selector, caller);
+    return new Consume(
+        messages, visibility, autoAck, requestId, waits, order, selector, caller, reservedBytes);
+  }
+
+  public Consume within(long bytes) {
+    return new Consume(max, visibility, autoAck, requestId, waits, order, selector, caller, bytes);
   }
 
   /**
@@ -126,7 +138,8 @@ public record Consume(
    */
   public Consume inOrder(int perKey, int backAfter) {
     Order wanted = new Order(Math.min(perKey, max), backAfter);
-    return new Consume(max, visibility, autoAck, requestId, waits, wanted, selector, caller);
+    return new Consume(
+        max, visibility, autoAck, requestId, waits, wanted, selector, caller, reservedBytes);
   }
 
   /** Returns whether there may be messages for this consumer that no other one could have. */

@@ -40,7 +40,7 @@ public interface WorkQueue {
   /**
    * Returns the first messages that are ready, in order; an empty list if there are none. Fails
    * with {@link QueueBusyException} if there are messages but the maximum number of messages is
-   * leased.
+   * leased, and with {@link DoesNotFitException} if the first one exceeds the reserved bytes.
    */
   CompletableFuture<List<Delivery>> consume(String queue, Consume command);
 

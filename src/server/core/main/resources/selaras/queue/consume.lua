@@ -6,7 +6,8 @@
 --         results of jobs leave no room for more; 'too many keys' (pace/key-room); 'later' if the calls before it
 --         have received so much that this call has to be made again; 'call again' if it has met only messages that
 --         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (queue/turns); 'superseded';
---         or an obstacle of pages/admission, which also has arguments of its own.
+--         'needs', a space and the size of the next message, if that exceeds bytes_reserved; or an obstacle of
+--         pages/admission, which also has arguments of its own.
 --         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
 --         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
 --         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and then
@@ -17,6 +18,7 @@
 --   lease_ms        0 to remove the messages at once
 --   max             the maximum number of messages of a call
 --   bytes_max       the size after which a call gets no more messages
+--   bytes_reserved  the size that the messages of a call must not exceed, since the node has no more heap for them
 --   in_flight_max   the maximum number of leased messages
 --   result_max      see job/result-room, which has further arguments
 --   max_on_return   the deliveries after which a message becomes a dead letter when its lease ends
@@ -49,7 +51,7 @@ local BYTES_AT_ONCE = 4000000 -- more would delay other calls, and a slow networ
 local BATCHES_MAX, BATCHED_MAX = 500, 20000 -- a script may have to read all batches, and to split them
 
 local max, keeps_empty = args.max, args.has_request_id and not args.is_long_poll
-local out, all_bytes = {}, 0
+local out, all_bytes, bytes_reserved = {}, 0, args.bytes_reserved or math.huge
 
 local open, tokens = {}, {} -- the calls that have no answer yet, and their tokens
 for call = 1, args.calls do
@@ -57,6 +59,8 @@ for call = 1, args.calls do
     and recall.split_and_read(p, args, args.ANSWERS[call], known[call])
   if messages == 'superseded' then
     out[call] = {'superseded', 0, 0}
+  elseif messages and messages.bytes > bytes_reserved then
+    out[call] = {'needs ' .. messages.bytes, 0, 0}
   elseif messages and (messages[1] or keeps_empty) then
     out[call] = recall.answer(messages.token and 'repeated' or 'done', 0, messages)
     require('job/checkpoints').append(p, out[call], messages)
@@ -117,7 +121,7 @@ local leases_max = math.min(args.in_flight_max, with_room or math.huge)
 local plan = {
   lease_end = integer(p.now + args.lease_ms), is_paced = pace, lanes = pace and pace.lanes,
   first_read = math.min(#open, math.ceil(BYTES_AT_ONCE / (mean_size or 1))), -- in messages
-  may_pass = DUE_AT_ONCE, bytes_at_once = BYTES_AT_ONCE,
+  may_pass = DUE_AT_ONCE, bytes_at_once = BYTES_AT_ONCE, bytes_reserved = bytes_reserved,
   refusal = leases_max < args.in_flight_max and 'too many results' or 'too many in flight',
   may_lease = leases and leases_max - leases or math.huge
 }
@@ -134,7 +138,7 @@ if args.may_batch and most >= 1 and not plan.lanes and (is_plain or redis.call('
     end
     served, delivered, all_bytes = served + 1, delivered + count, all_bytes + bytes
     out[open[served]] = answer
-    if count > 0 or keeps_empty then
+    if count > 0 or keeps_empty and answer[1] == 'done' then
       keep_answer(open[served], recall.memory_of_batch(tokens[served], seqs))
     end
   end

@@ -33,6 +33,7 @@ return function(p, args, plan)
   local function deliver(token, allowed)
     local messages, bytes = {token = token}, 0
     local leader, of_key = nil, 0 -- the message after which the next one with its key is wanted, and their number
+    ready.bytes_left = plan.bytes_reserved
     if groups then
       groups.begin_call()
     end
@@ -45,9 +46,10 @@ return function(p, args, plan)
       if not it then
         break
       end
-      local _, _, key, text_at = message.unpack(it.packed)
+      local _, _, key = message.unpack(it.packed)
       messages[#messages + 1], it.token, it.key = it, token, key
-      bytes = bytes + (it.paged_bytes > 0 and it.paged_bytes or #it.packed - text_at + 1 + #(it.extras or ''))
+      bytes = bytes + message.delivery_size(it.packed, it.extras, it.paged_bytes)
+      ready.bytes_left = plan.bytes_reserved - bytes
       if lanes then
         lanes.charge(it.seq, key, not is_auto)
         ready.look_again()

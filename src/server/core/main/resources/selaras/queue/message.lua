@@ -150,4 +150,9 @@ function message.without_expiry(extras)
   return (string.gsub(extras, '^(!%d,)%d+!', '%1!'))
 end
 
+-- Returns what a delivery costs in bytes, given the values of texts.get.
+function message.delivery_size(packed, extras, paged_bytes)
+  return paged_bytes > 0 and paged_bytes or message.payload_bytes(packed, extras)
+end
+
 return message

@@ -12,7 +12,7 @@ local texts = require 'queue/texts'
 return function(p, args, plan, tokens, most)
   local seqs = fresh.oldest(p, 0, most + 1) -- one more shows whether any is left
   local is_used = seqs[1] and redis.call('HMGET', p.BATCHES, unpack(tokens))
-  local bytes_max, batches, taken = args.bytes_max, {}, 0
+  local bytes_max, batches, taken = math.min(args.bytes_max, plan.bytes_reserved), {}, 0
   local bodies, all_extras, before, read = nil, nil, 0, 0 -- the texts of the messages after before, up to read
 
   -- Reads more each time, but only about as many as still fit.
@@ -50,6 +50,11 @@ return function(p, args, plan, tokens, most)
       end
       if not size or extras and args.groups and message.is_in_group(extras) then
         return nil
+      elseif bytes + size > plan.bytes_reserved and count == 1 then
+        return {'needs ' .. size, 0, 0}, '', 0, 0
+      elseif bytes + size > plan.bytes_reserved then
+        count = count - 1
+        break
       end
       answer[6 + 2 * count], answer[7 + 2 * count], bytes = extras or '', packed, bytes + size
     end

@@ -39,7 +39,9 @@ end
 -- Returns the ready messages as a table with the functions below, and with these fields:
 --   may_pass           how many more messages may be passed by
 --   has_passed_many    whether a message may be ready although take has returned none
---   obstacle           the outcome of queue/consume, if the next message cannot be delivered from its page now
+--   bytes_left         how many more bytes the present call may take; its caller keeps this up to date
+--   obstacle           the outcome of queue/consume, if the next message is too large for that, or cannot be
+--                      delivered from its page now
 --   has_selected       whether a selector has chosen messages
 --   is_search_current  whether these count
 --   passed             how many of the selected messages were taken or are not ready
@@ -60,9 +62,12 @@ return function(p, args, plan)
   p.is_fresh_in_use = at_once > 0 -- so that the lanes take nothing from it
   local back, back_score -- the oldest message in AGAIN; false if there is none, and nil if that is not known
 
-  -- Returns whether a message has to stay in its page for now. No other one may pass it then.
-  local function is_held_up(seq, page, meta)
-    ready.obstacle = page and require('pages/admission').obstacle(p, args, seq, page, meta) or ready.obstacle
+  -- Returns whether a message has to stay where it is for now. No other one may pass it then.
+  -- The values after meta are those of texts.get.
+  local function is_held_up(seq, meta, packed, extras, paged_bytes, page)
+    local size = packed and message.delivery_size(packed, extras, paged_bytes) or 0
+    ready.obstacle = size > ready.bytes_left and 'needs ' .. size
+      or page and require('pages/admission').obstacle(p, args, seq, page, meta) or ready.obstacle
     if ready.obstacle then
       ready.may_pass = 0
       if selected and string.match(selected[ready.passed] or '', '^%d+') == seq then
@@ -100,7 +105,7 @@ return function(p, args, plan)
   -- Takes a message of AGAIN. Returns it, or nil if it is not to be delivered.
   local function take_again(seq, score)
     local meta, packed, extras, paged_bytes, page = leases.meta(p, seq), texts.get(p, seq)
-    if is_held_up(seq, page, meta) then
+    if is_held_up(seq, meta, packed, extras, paged_bytes, page) then
       return nil
     end
     local offset, expires = message.options(extras)
@@ -146,7 +151,7 @@ return function(p, args, plan)
         if not packed then
           packed, extras, paged_bytes, page = texts.get(p, seq)
         end
-        if is_held_up(seq, page) then
+        if is_held_up(seq, nil, packed, extras, paged_bytes, page) then
           break
         end
         it, at = packed and next_delivery(p, seq, nil, packed, extras, paged_bytes), at + 1
@@ -194,17 +199,17 @@ return function(p, args, plan)
     end
     local meta, packed, extras, paged_bytes, page = leases.meta(p, seq), texts.get(p, seq)
     local max_deliveries, _, expires = args.max_deliveries or args.max_on_return, message.options(extras)
-    if not packed or is_held_up(seq, page, meta) or retry.is_exhausted(p, seq, meta, max_deliveries)
-      or expires and expires <= p.now then
+    if not packed or is_held_up(seq, meta, packed, extras, paged_bytes, page)
+      or retry.is_exhausted(p, seq, meta, max_deliveries) or expires and expires <= p.now then
       return nil
     end
     states.take(p, seq, expires, leader)
     return next_delivery(p, seq, meta, packed, extras, paged_bytes)
   end
 
-  -- Returns whether a message has to stay in its page for now. Nothing more is taken then.
+  -- Returns whether a message has to stay where it is for now. Nothing more is taken then.
   function ready.stops_at(seq)
-    return is_held_up(seq, p:has('PAGES') and require('pages/pages').find(p, seq), leases.meta(p, seq))
+    return is_held_up(seq, leases.meta(p, seq), texts.get(p, seq))
   end
 
   -- To be called when a message may have been added to AGAIN.

@@ -15,6 +15,7 @@ import selaras.memory.MemoryRefusal;
 import selaras.memory.PartitionQuota;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
+import selaras.queue.DoesNotFitException;
 import selaras.queue.MessageId;
 import selaras.queue.Partition;
 import selaras.queue.QueueBusyException;
@@ -47,6 +48,7 @@ final class ConsumeCall {
   private static final int ROUNDS_MAX = 100;
 
   private static final String VERB = "consume";
+  private static final String NEEDS = "needs ";
 
   /** The number of values in an answer of the script before those of its messages. */
   private static final int BEFORE_MESSAGES = 3;
@@ -95,6 +97,9 @@ final class ConsumeCall {
   /** Why a partition delivers no new messages from its pages; null if none has said so. */
   private String filledShare;
 
+  /** The size of the messages that a partition has kept because they did not fit, or 0. */
+  private long neededBytes;
+
   /** The partitions that this call has found unavailable, and why. */
   private final Map<Partition, StoreUnavailableException> skipped = new HashMap<>();
 
@@ -125,9 +130,9 @@ final class ConsumeCall {
     return takeRemembered(0)
         .thenCompose(
             done ->
-                taken.isEmpty()
+                taken.isEmpty() && neededBytes == 0
                     ? take(0).handle((all, failure) -> result(failure))
-                    : CompletableFuture.completedFuture(taken));
+                    : CompletableFuture.completedFuture(result(null)));
   }
 
   /**
@@ -137,7 +142,7 @@ final class ConsumeCall {
    */
   private CompletableFuture<Void> takeRemembered(int place) {
     boolean mayBeThere = command.waits() && request.sent() && definition.partitions() > 1;
-    return mayBeThere && place < definition.partitions()
+    return mayBeThere && neededBytes == 0 && place < definition.partitions()
         ? visit(partition(place), it -> lease(it, call(it, 0)).thenRun(() -> {}))
             .thenCompose(done -> takeRemembered(place + 1))
         : CompletableFuture.completedFuture(null);
@@ -184,7 +189,9 @@ final class ConsumeCall {
     if (failure != null && (taken.isEmpty() || !keepsTaken(Futures.causeOf(failure)))) {
       throw new CompletionException(Futures.causeOf(failure));
     }
-    if (taken.isEmpty() && !skipped.isEmpty()) {
+    if (neededBytes > 0 && (taken.isEmpty() || isRepeated)) { // a repeated response must be whole
+      throw new DoesNotFitException(Delivery.chars(taken) + neededBytes);
+    } else if (taken.isEmpty() && !skipped.isEmpty()) {
       throw skipped.values().iterator().next(); // the queue may not be empty
     } else if (taken.isEmpty() && leaseLimit != null) {
       throw new QueueBusyException(leaseLimit);
@@ -204,7 +211,16 @@ final class ConsumeCall {
   }
 
   private boolean isRoom() {
-    return taken.size() < command.max() && Delivery.chars(taken) < parts.batchBytes;
+    return taken.size() < command.max()
+        && Delivery.chars(taken) < parts.batchBytes
+        && neededBytes == 0;
+  }
+
+  /** Is positive if the call has a reservation, since the script takes 0 for none. */
+  private long bytesLeft() {
+    return command.reservedBytes() == 0
+        ? 0
+        : Math.max(1, command.reservedBytes() - Delivery.chars(taken));
   }
 
   /** Takes at most {@code max} messages from one partition. */
@@ -289,6 +305,7 @@ final class ConsumeCall {
             .with("lease_ms", command.autoAck() ? 0 : leaseTime().toMillis())
             .with("max", max)
             .with("bytes_max", parts.batchBytes)
+            .withIf(bytesLeft() > 0, "bytes_reserved", bytesLeft())
             .with("max_on_return", maxOnReturn)
             .withIf(command.order().perKey() > 1, "per_key", command.order().perKey())
             .withIf(command.order().backAfter() > 0, "back_after", command.order().backAfter())
@@ -444,7 +461,9 @@ final class ConsumeCall {
       throw new StoreUnavailableException(namingMaster(TOO_MANY_IDS, partition), false, null);
     }
     isRepeated |= outcome.equals("repeated");
-    if (outcome.equals("too many in flight")) {
+    if (outcome instanceof String text && text.startsWith(NEEDS)) {
+      neededBytes = Long.parseLong(text.substring(NEEDS.length()));
+    } else if (outcome.equals("too many in flight")) {
       leaseLimit =
           "at most " + definition.inFlightMax() + " messages of a partition may be in flight";
     } else if (outcome.equals("too many results")) {

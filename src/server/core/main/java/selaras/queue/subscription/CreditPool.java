@@ -14,6 +14,7 @@ import selaras.credit.CreditShares;
 import selaras.credit.SerialSteps;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
+import selaras.queue.DoesNotFitException;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.subscription.GrantResult.Consumed;
@@ -33,6 +34,10 @@ final class CreditPool {
   private static final Duration BACKED_UP_PAUSE = Duration.ofMillis(20);
 
   private static final Duration MIN_WAIT_IN_LINE = Duration.ofMillis(750);
+
+  /** The bytes that the queues of one round share. A larger message has a round of its own. */
+  private static final long ROUND_BYTES = 2 << 20;
+
   private static final ConsumeOutcome NOTHING = new ConsumeOutcome.Delivered(List.of());
 
   private final LongPolls lines;
@@ -88,6 +93,9 @@ final class CreditPool {
 
     /** Whether only a regular poll has woken it, so that it is most likely empty. */
     boolean isDoubtful;
+
+    /** The size of its next message, if that did not fit into its part of a round. */
+    long neededBytes;
 
     Member(CreditShares shares, PooledQueue queue) {
       super(shares, queue.priority(), queue.weight());
@@ -245,6 +253,8 @@ final class CreditPool {
     if (its.looks > 0 && candidates.stream().anyMatch(it -> !it.isDoubtful)) {
       candidates.removeIf(it -> it.isDoubtful); // they get one round of each grant
     }
+    Optional<Member> large = candidates.stream().filter(it -> it.neededBytes > 0).findFirst();
+    large.ifPresent(it -> candidates.retainAll(List.of(it)));
     if (!candidates.isEmpty()) {
       beginRound(
           shares.divide(its.grant.max(), candidates, it -> its.grant.limitOf(it.queue.name())));
@@ -321,7 +331,9 @@ final class CreditPool {
     List<CompletableFuture<Runnable>> looks = new ArrayList<>();
     credit.forEach(
         (member, max) ->
-            termsOf(member).ifPresent(terms -> looks.add(look(its, member, terms, max))));
+            termsOf(member)
+                .map(it -> it.within(Math.max(member.neededBytes, ROUND_BYTES / credit.size())))
+                .ifPresent(terms -> looks.add(look(its, member, terms, max))));
     isInRound = true;
     Futures.all(looks)
         .thenAccept(
@@ -345,6 +357,14 @@ final class CreditPool {
         .handle(
             (found, failure) ->
                 () -> {
+                  if (failure != null
+                      && Futures.causeOf(failure) instanceof DoesNotFitException it) {
+                    member.neededBytes = it.bytes();
+                    member.mustLook = true;
+                    its.looks--;
+                    return;
+                  }
+                  member.neededBytes = 0;
                   member.mustLook = mustLookAgain(member, found, failure);
                   int leased = failure == null ? found.size() : 0;
                   member.used(leased, max, leased > 0 && !found.getLast().isLast());

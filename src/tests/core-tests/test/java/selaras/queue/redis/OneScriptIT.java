@@ -215,7 +215,8 @@ class OneScriptIT {
               waits,
               Consume.Order.USUAL,
               Optional.empty(),
-              Consume.Caller.of(Owner.NOBODY));
+              Consume.Caller.of(Owner.NOBODY),
+              0);
       return side -> side.queues.work.consume(side.name, command);
     };
   }
