@@ -11,7 +11,7 @@
   <description>Locks replicated by Raft, a queue on Redis and a coherent cache, behind one HTTP/JSON API</description>
 
   <properties>
-    <revision>0.10.0</revision>
+    <revision>0.11.0</revision>
     <!-- where all modules put what is finished: the WAR, the jars and the release -->
     <finished>${maven.multiModuleProjectDirectory}/target</finished>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

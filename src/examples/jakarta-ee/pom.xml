@@ -9,7 +9,7 @@
   <packaging>war</packaging>
 
   <properties>
-    <selaras.version>0.10.0</selaras.version>
+    <selaras.version>0.11.0</selaras.version>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>selaras</groupId>
       <artifactId>selaras-spring-boot-starter</artifactId>
-      <version>0.10.0</version>
+      <version>0.11.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

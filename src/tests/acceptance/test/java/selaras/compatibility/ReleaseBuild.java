@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 public enum ReleaseBuild {
   /** The release whose nodes run beside those of this build during an upgrade. */
-  LAST("0.9.0", "b771e9ac"),
+  LAST("0.10.0", "4eaad0b0"),
 
   /** The last release that kept all finished jobs in Redis. */
   WITHOUT_PAGED_HISTORY("0.7.0", "7a6e3784"),

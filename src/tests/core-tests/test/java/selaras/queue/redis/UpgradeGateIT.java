@@ -2,7 +2,7 @@ package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static selaras.store.UpgradeLevel.RELEASE_0_10;
+import static selaras.store.UpgradeLevel.RELEASE_0_11;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ final class UpgradeGateIT {
   }
 
   private void heartbeatOfLastRelease(String name) {
-    heartbeat(name, 0.984375);
+    heartbeat(name, 0.9921875);
   }
 
   private void heartbeat(String name, double fraction) {
@@ -53,7 +53,7 @@ final class UpgradeGateIT {
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isFalse();
 
-    heartbeat("two", 0.96875);
+    heartbeat("two", 0.984375);
     nodes.announce();
     assertThat(nodes.hasUnsupportedNeighbour()).isTrue();
   }
@@ -64,13 +64,13 @@ final class UpgradeGateIT {
     RedisUpgradeGate one = started("one");
     redis.fill();
 
-    assertThat(started("two").isOpen(RELEASE_0_10)).isTrue();
+    assertThat(started("two").isOpen(RELEASE_0_11)).isTrue();
     one.announce();
-    assertThat(one.isOpen(RELEASE_0_10)).isTrue();
+    assertThat(one.isOpen(RELEASE_0_11)).isTrue();
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "RELEASE_0_11")
   void gate_duringARollingUpgrade_opensWithTheLastNode(UpgradeLevel level) {
     heartbeatOfLastRelease("two");
     RedisUpgradeGate one = started("one");
@@ -88,7 +88,7 @@ final class UpgradeGateIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "RELEASE_0_11")
   void gate_onceOpen_outlastsMembersThatAreDownAndAnEmptyRedis(UpgradeLevel level) {
     RedisUpgradeGate one = started("one");
     started("two").leave();
@@ -101,7 +101,7 @@ final class UpgradeGateIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "RELEASE_0_11")
   void gate_whenANodeGoesBack_closes(UpgradeLevel level) {
     started("two");
     RedisUpgradeGate one = started("one");

@@ -30,7 +30,7 @@ public final class RedisLiveNodes implements LiveNodes {
   private static final String KEY = "selaras:q:members";
 
   /** The fraction in the heartbeats of {@link UpgradeLevel#EARLIEST_NEIGHBOUR}. */
-  private static final double EARLIEST_FRACTION = 0.984375;
+  private static final double EARLIEST_FRACTION = 0.9921875;
 
   private final NodeId self;
   private final RedisStore store;
@@ -132,7 +132,8 @@ public final class RedisLiveNodes implements LiveNodes {
 
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
-        case RELEASE_0_10 -> lowestFraction < 0.9921875;
+        case RELEASE_0_10 -> lowestFraction < EARLIEST_FRACTION;
+        case RELEASE_0_11 -> lowestFraction < 0.99609375;
       };
     }
   }
