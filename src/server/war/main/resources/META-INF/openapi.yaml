@@ -603,6 +603,7 @@ paths:
                       number: {type: integer, format: int64, minimum: 0, description: grows with each grant of the pool}
                       poll_id: {type: string, description: a random ID with which a nack can withdraw the grant}
                       max: {type: integer, minimum: 1, default: 1, description: the most messages from all queues together}
+                      standing: {type: boolean, default: false, description: "on a link: the grant stays open after its first messages, and max is their total"}
                       wait_ms: {type: integer, format: int64, minimum: 0, default: 0, description: how long the grant waits for a message}
                       limits: {type: object, additionalProperties: {type: integer, minimum: 0}, description: a lower max for some queues}
                       concurrency: {type: integer, format: int64, minimum: 1, description: "the slots of a worker pool, for the console; read only with queues"}
@@ -676,7 +677,7 @@ paths:
                 consumer: {$ref: "#/components/schemas/Name"}
                 takeover: {type: boolean, default: false, description: as in its consume calls}
                 closed: {type: boolean, default: false, description: "the consumer has closed, and another one may be the single active consumer"}
-                poll_id: {type: string, description: "with closed: its last consume call, if that got no response. Its messages are returned, and if it arrives later, it does not become the active consumer"}
+                poll_id: {type: string, description: "with closed: its last consume call, if that got no response. Its messages are returned, and if it arrives later, it gets none"}
             examples:
               alive: {value: {consumer: billing-7}}
       responses:
@@ -858,6 +859,7 @@ paths:
                 stack_trace: {type: string, description: "kept with a job's failed attempt, and shortened to 4,096 bytes"}
                 worker: {type: string, description: "who has run that attempt, such as host:pid; shortened to 100 bytes"}
                 excused: {type: boolean, default: false, description: "the failure was not the fault of the message; it is redelivered immediately, and this delivery does not count towards max_deliveries"}
+                from_lease: {type: integer, minimum: 0, default: 0, description: "with the poll_id of a standing grant: the next_lease of its latest result that has arrived"}
                 consumer: {type: string, description: "with poll_id: as in that call"}
                 takeover: {type: boolean, default: false, description: "with poll_id: as in that call"}
                 except: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Name"}, description: "with poll_id: the receipts that have arrived from another attempt of that call, which stay valid"}

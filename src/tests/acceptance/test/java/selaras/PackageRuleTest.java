@@ -49,6 +49,7 @@ final class PackageRuleTest {
     "selaras.page",
     "selaras.queue",
     "selaras.queue.consumer",
+    "selaras.queue.dispatch",
     "selaras.queue.pace",
     "selaras.queue.paging",
     "selaras.history",

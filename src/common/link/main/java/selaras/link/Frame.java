@@ -51,6 +51,8 @@ public sealed interface Frame {
    *     {@code max}
    * @param knowsBytes whether a push may have its content as bytes; false from a client of release
    *     0.5
+   * @param interleaves whether the node may give its parts negative ids of its own, and so let the
+   *     notes of different pools overtake each other
    */
   record Ask(
       int id,
@@ -60,8 +62,26 @@ public sealed interface Frame {
       String json,
       List<Content> contents,
       int credit,
-      boolean knowsBytes)
-      implements Frame {}
+      boolean knowsBytes,
+      boolean interleaves)
+      implements Frame {
+    /** Creates a call whose frames arrive one after the other. */
+    public Ask(
+        int id,
+        String method,
+        String target,
+        String authorization,
+        String json,
+        List<Content> contents,
+        int credit,
+        boolean knowsBytes) {
+      this(id, method, target, authorization, json, contents, credit, knowsBytes, false);
+    }
+
+    public Ask interleaving() {
+      return new Ask(id, method, target, authorization, json, contents, credit, knowsBytes, true);
+    }
+  }
 
   /** Says that nobody waits for the reply to a call any more. */
   record Cancel(int id) implements Frame {}

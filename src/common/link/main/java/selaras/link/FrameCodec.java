@@ -29,8 +29,10 @@ public final class FrameCodec {
   private static final byte END_WAIT = 8;
   private static final byte NOTE = 9;
 
-  /** The bit among the features of a welcome or an ask. */
+  /** The bits among the features of a welcome or an ask. */
   private static final int KNOWS_BYTES = 1;
+
+  private static final int INTERLEAVES = 2;
 
   /** Begins a content that is bytes. No UTF-8 has this byte. */
   private static final byte BYTES_FOLLOW = (byte) 0xFF;
@@ -56,7 +58,8 @@ public final class FrameCodec {
       out = new Out(ASK, frame, chars).text(it.method()).text(it.target());
       out.text(it.authorization()).text(it.json()).number(it.contents().size());
       it.contents().forEach(out::content);
-      out.number(it.credit()).number(it.knowsBytes() ? KNOWS_BYTES : 0);
+      out.number(it.credit());
+      out.number((it.knowsBytes() ? KNOWS_BYTES : 0) | (it.interleaves() ? INTERLEAVES : 0));
     } else if (frame instanceof Frame.Note it) {
       out = new Out(NOTE, frame, it.json().length()).text(it.json());
     } else if (frame instanceof Frame.Welcome it) {
@@ -95,7 +98,7 @@ public final class FrameCodec {
       byte type = in.get();
       int id = in.getInt();
       return switch (type) {
-        case WELCOME -> new Frame.Welcome(texts(in), knowsBytes(in));
+        case WELCOME -> new Frame.Welcome(texts(in), has(in, KNOWS_BYTES));
         case ASK ->
             new Frame.Ask(
                 id,
@@ -105,7 +108,8 @@ public final class FrameCodec {
                 text(in),
                 contents(in),
                 in.getInt(),
-                knowsBytes(in));
+                has(in, KNOWS_BYTES),
+                has(in, INTERLEAVES));
         case CANCEL -> new Frame.Cancel(id);
         case END_WAIT -> new Frame.EndWait(id);
         case NOTE -> new Frame.Note(id, text(in));
@@ -147,9 +151,9 @@ public final class FrameCodec {
     return all;
   }
 
-  /** The frames of release 0.5 end before this field. */
-  private static boolean knowsBytes(ByteBuffer in) {
-    return in.remaining() >= Integer.BYTES && (in.getInt() & KNOWS_BYTES) != 0;
+  /** Reads a bit of the last field, before which the frames of release 0.5 end. */
+  private static boolean has(ByteBuffer in, int feature) {
+    return in.remaining() >= Integer.BYTES && (in.getInt(in.position()) & feature) != 0;
   }
 
   private static List<Content> contents(ByteBuffer in) throws ProtocolException {

@@ -15,6 +15,10 @@ public final class FrameParts {
   private static final int MAX_BYTES = 256 << 20;
 
   private final Map<Integer, ByteArrayOutputStream> begun = new HashMap<>();
+
+  /** The call of each begun frame whose parts have an id of their own. */
+  private final Map<Integer, Integer> calls = new HashMap<>();
+
   private long bytes;
 
   /** Takes what is to be sent next of an encoded frame: all of it, or its next part. */
@@ -30,10 +34,27 @@ public final class FrameParts {
     return ByteBuffer.allocate(FrameCodec.HEAD_BYTES + count).put(type).putInt(id).put(next).flip();
   }
 
+  /** Returns the id of the call that these bytes are for. To be asked before {@link #join}. */
+  public int callOf(ByteBuffer in) throws ProtocolException {
+    int id = FrameCodec.idOf(in);
+    if (id >= 0 || !isPart(in)) {
+      return id;
+    }
+    if (!begun.containsKey(id)) {
+      int head = FrameCodec.HEAD_BYTES;
+      calls.put(id, FrameCodec.idOf(in.slice(in.position() + head, in.remaining() - head)));
+    }
+    return calls.getOrDefault(id, id);
+  }
+
+  private static boolean isPart(ByteBuffer in) {
+    byte type = in.remaining() < FrameCodec.HEAD_BYTES ? 0 : in.get(in.position());
+    return type == FrameCodec.PART || type == FrameCodec.LAST_PART;
+  }
+
   /** Returns the frame that these bytes are or complete, or null if more parts follow. */
   public Frame join(ByteBuffer in) throws ProtocolException {
-    byte type = in.remaining() < FrameCodec.HEAD_BYTES ? 0 : in.get(in.position());
-    if (type != FrameCodec.PART && type != FrameCodec.LAST_PART) {
+    if (!isPart(in)) {
       return FrameCodec.decode(in);
     }
     int id = FrameCodec.idOf(in);
@@ -45,10 +66,11 @@ public final class FrameParts {
     begun
         .computeIfAbsent(id, any -> new ByteArrayOutputStream())
         .write(in.array(), in.arrayOffset() + in.limit() - count, count);
-    if (type == FrameCodec.PART) {
+    if (in.get(in.position()) == FrameCodec.PART) {
       return null;
     }
     byte[] whole = begun.remove(id).toByteArray();
+    calls.remove(id);
     bytes -= whole.length;
     return FrameCodec.decode(ByteBuffer.wrap(whole));
   }

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the characters of responses that have not been written yet because their callers read
- * slowly. The count is checked before more messages are consumed for callers. Thread-safe.
+ * slowly. The count is checked before more is read for callers. Thread-safe.
  */
 public final class ResponseBacklog {
   private final AtomicLong chars = new AtomicLong();

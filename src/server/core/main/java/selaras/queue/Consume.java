@@ -21,8 +21,6 @@ import selaras.selector.Selector;
  * @param order how the call departs from the usual order of deliveries
  * @param selector chooses the messages; the others stay in their places. It goes only with the
  *     usual order
- * @param reservedBytes the heap that is set aside for the messages, which they do not exceed; 0 if
- *     the caller bounds its memory in another way
  */
 public record Consume(
     int max,
@@ -33,7 +31,7 @@ public record Consume(
     Order order,
     Optional<Selector> selector,
     Caller caller,
-    long reservedBytes) {
+    Dispatch dispatch) {
   /**
    * What the receipts say about the caller.
    *
@@ -75,15 +73,39 @@ public record Consume(
   }
 
   /**
-   * A command that returns the messages of a poll whose response has not reached the consumer.
-   * Their deliveries do not count. It may be repeated.
+   * What the node's dispatcher adds to a consumer's terms.
    *
+   * @param reservedBytes the heap that is set aside for the messages, which they do not exceed; 0
+   *     if the caller bounds its memory in another way
+   * @param number counts the calls under one poll id, from 0 and below {@link #MAX_CALLS}
+   * @param isAdmitted whether the consumer's program has kept asking since the queue let it in
+   */
+  public record Dispatch(long reservedBytes, int number, boolean isAdmitted) {
+    public static final Dispatch NONE = new Dispatch(0, 0, false);
+    public static final int MAX_CALLS = 1 << 20;
+  }
+
+  /**
+   * A command that returns the messages of a poll whose response has not reached the consumer.
+   * Their deliveries do not count, and a call of the poll that arrives later leases nothing. It may
+   * be repeated.
+   *
+   * @param from the {@linkplain Dispatch#number number} of the poll's first call that is withdrawn
    * @param except the messages that have arrived from another attempt of the poll; they stay leased
    * @param owner the owner of the poll
    * @param consumer the name that the poll was made with
    */
   public record Withdrawal(
-      String pollId, List<MessageId> except, Owner owner, Optional<ConsumerName> consumer) {}
+      String pollId,
+      int from,
+      List<MessageId> except,
+      Owner owner,
+      Optional<ConsumerName> consumer) {
+    public Withdrawal(
+        String pollId, List<MessageId> except, Owner owner, Optional<ConsumerName> consumer) {
+      this(pollId, 0, except, owner, consumer);
+    }
+  }
 
   /** Creates a command for a single call, of a consumer that says nothing about itself. */
   public Consume(
@@ -97,12 +119,12 @@ public record Consume(
         Order.USUAL,
         Optional.empty(),
         Caller.of(Owner.NOBODY),
-        0);
+        Dispatch.NONE);
   }
 
   public Consume by(Caller other) {
     return new Consume(
-        max, visibility, autoAck, requestId, waits, order, selector, other, reservedBytes);
+        max, visibility, autoAck, requestId, waits, order, selector, other, dispatch);
   }
 
   public Consume withCallerMark(String mark) {
@@ -115,22 +137,21 @@ public record Consume(
   }
 
   public Consume selecting(Optional<Selector> wanted) {
-    return new Consume(
-        max, visibility, autoAck, requestId, waits, order, wanted, caller, reservedBytes);
+    return new Consume(max, visibility, autoAck, requestId, waits, order, wanted, caller, dispatch);
   }
 
   public Consume waiting() {
     return new Consume(
-        max, visibility, autoAck, requestId, true, order, selector, caller, reservedBytes);
+        max, visibility, autoAck, requestId, true, order, selector, caller, dispatch);
   }
 
   public Consume atMost(int messages) {
     return new Consume(
-        messages, visibility, autoAck, requestId, waits, order, selector, caller, reservedBytes);
+        messages, visibility, autoAck, requestId, waits, order, selector, caller, dispatch);
   }
 
-  public Consume within(long bytes) {
-    return new Consume(max, visibility, autoAck, requestId, waits, order, selector, caller, bytes);
+  public Consume dispatched(Dispatch how) {
+    return new Consume(max, visibility, autoAck, requestId, waits, order, selector, caller, how);
   }
 
   /**
@@ -139,7 +160,7 @@ public record Consume(
   public Consume inOrder(int perKey, int backAfter) {
     Order wanted = new Order(Math.min(perKey, max), backAfter);
     return new Consume(
-        max, visibility, autoAck, requestId, waits, wanted, selector, caller, reservedBytes);
+        max, visibility, autoAck, requestId, waits, wanted, selector, caller, dispatch);
   }
 
   /** Returns whether there may be messages for this consumer that no other one could have. */

@@ -17,6 +17,8 @@ import selaras.queue.property.MessageProperty;
  *     consumer
  * @param timeLimit how long its handler may run
  * @param checkpoint what an earlier attempt of this job has saved, as JSON, or empty
+ * @param position how many deliveries the queue has made, including this one. It shows the order of
+ *     concurrent calls. Only the last message of a call can have one; it is 0 otherwise
  */
 public record Delivery(
     Message message,
@@ -25,25 +27,30 @@ public record Delivery(
     long firstMillis,
     boolean isLast,
     TimeLimit timeLimit,
-    String checkpoint) {
+    String checkpoint,
+    long position) {
   public Delivery(Message message, Receipt receipt, long producedMillis, long firstMillis) {
-    this(message, receipt, producedMillis, firstMillis, false, TimeLimit.NONE, "");
+    this(message, receipt, producedMillis, firstMillis, false, TimeLimit.NONE, "", 0);
   }
 
-  public Delivery asLast() {
-    return new Delivery(message, receipt, producedMillis, firstMillis, true, timeLimit, checkpoint);
+  /** Returns the last delivery of a call, with what that call has found out about the queue. */
+  public Delivery endingCall(boolean leftNothing, long at) {
+    return new Delivery(
+        message, receipt, producedMillis, firstMillis, leftNothing, timeLimit, checkpoint, at);
   }
 
   public Delivery limitedBy(TimeLimit limit) {
     return limit.isSet()
-        ? new Delivery(message, receipt, producedMillis, firstMillis, isLast, limit, checkpoint)
+        ? new Delivery(
+            message, receipt, producedMillis, firstMillis, isLast, limit, checkpoint, position)
         : this;
   }
 
   public Delivery withCheckpoint(String json) {
     return json.isEmpty()
         ? this
-        : new Delivery(message, receipt, producedMillis, firstMillis, isLast, timeLimit, json);
+        : new Delivery(
+            message, receipt, producedMillis, firstMillis, isLast, timeLimit, json, position);
   }
 
   /** Returns how often the message has been delivered, including this delivery. */

@@ -11,7 +11,10 @@ public final class DoesNotFitException extends RuntimeException {
     this.bytes = bytes;
   }
 
-  /** Returns the {@linkplain Consume#reservedBytes reservation} that would have been enough. */
+  /**
+   * Returns the {@linkplain Consume.Dispatch#reservedBytes reservation} that would have been
+   * enough.
+   */
   public long bytes() {
     return bytes;
   }

@@ -40,7 +40,8 @@ public interface WorkQueue {
   /**
    * Returns the first messages that are ready, in order; an empty list if there are none. Fails
    * with {@link QueueBusyException} if there are messages but the maximum number of messages is
-   * leased, and with {@link DoesNotFitException} if the first one exceeds the reserved bytes.
+   * leased, with {@link DoesNotFitException} if the first one exceeds the reserved bytes, and with
+   * {@link PollWithdrawnException} if its poll was withdrawn in the last half minute.
    */
   CompletableFuture<List<Delivery>> consume(String queue, Consume command);
 

@@ -3,11 +3,13 @@ package selaras.webhook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import selaras.lifecycle.NodeState;
 import selaras.queue.Delivery;
+import selaras.queue.LeaseCommand;
 import selaras.queue.consumer.LongPolls;
 
 /**
@@ -70,7 +72,9 @@ final class WebhookCalls {
     queues.forEach(
         (delivery, queue) -> {
           if (queues.remove(delivery) != null) {
-            handedBack.add(longPolls.returnToQueue(queue, List.of(delivery)));
+            var command =
+                new LeaseCommand.HandBack(delivery.receipt().toString(), Optional.empty());
+            handedBack.add(longPolls.trySettle(queue, command));
             state.leave();
           }
         });

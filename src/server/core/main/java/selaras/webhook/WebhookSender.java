@@ -1,6 +1,7 @@
 package selaras.webhook;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,9 @@ final class WebhookSender implements AutoCloseable {
           new Consume(max, Optional.of(shared.limits().lease()), false, Optional.empty())
               .withCallerMark(Identity.WEBHOOK_MARK);
       CompletableFuture<ConsumeOutcome> outcome =
-          shared.longPolls().consume(webhook.queue(), command, WAIT, () -> !closed);
+          shared
+              .longPolls()
+              .consume(webhook.queue(), command, WAIT, new LongPolls.Connection(() -> !closed));
       remember(outcome);
       outcome.whenCompleteAsync(this::pollEnded, shared.threads());
     } catch (RuntimeException e) {
@@ -106,8 +109,22 @@ final class WebhookSender implements AutoCloseable {
   }
 
   private void pollEnded(ConsumeOutcome outcome, Throwable failure) {
-    List<Delivery> deliveries =
-        outcome instanceof ConsumeOutcome.Delivered it ? it.deliveries() : List.of();
+    var leased =
+        outcome instanceof ConsumeOutcome.Delivered it ? it : ConsumeOutcome.Delivered.NOTHING;
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    try {
+      sendAll(outcome, leased.deliveries(), calls);
+    } finally {
+      CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
+          .whenComplete((done, any) -> leased.reservation().release());
+    }
+  }
+
+  /**
+   * @param calls gets the end of each call that has begun
+   */
+  private void sendAll(
+      ConsumeOutcome outcome, List<Delivery> deliveries, List<CompletableFuture<?>> calls) {
     boolean maySend = !closed && (deliveries.isEmpty() || isCurrent.getAsBoolean());
     synchronized (this) {
       isPolling = false;
@@ -120,7 +137,7 @@ final class WebhookSender implements AutoCloseable {
       }
       return;
     }
-    deliveries.forEach(this::send);
+    deliveries.forEach(it -> calls.add(send(it)));
     if (outcome instanceof ConsumeOutcome.Delivered) {
       poll();
     } else {
@@ -132,13 +149,13 @@ final class WebhookSender implements AutoCloseable {
     shared.background().after(pause, () -> shared.threads().execute(this::poll));
   }
 
-  private void send(Delivery delivery) {
+  private CompletableFuture<?> send(Delivery delivery) {
     if (!shared.calls().begin(webhook.queue(), delivery)) {
       shared.longPolls().returnToQueue(webhook.queue(), List.of(delivery));
-      return;
+      return CompletableFuture.completedFuture(null);
     }
     Rounds extensions = keepLeased(delivery);
-    Futures.begun(() -> shared.client().call(webhook, delivery))
+    return Futures.begun(() -> shared.client().call(webhook, delivery))
         .whenCompleteAsync(
             (status, failure) -> callEnded(delivery, errorOf(status, failure), extensions),
             shared.threads());

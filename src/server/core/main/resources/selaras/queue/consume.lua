@@ -6,15 +6,17 @@
 --         results of jobs leave no room for more; 'too many keys' (pace/key-room); 'later' if the calls before it
 --         have received so much that this call has to be made again; 'call again' if it has met only messages that
 --         expire, wait or are gone, but there may be others; 'standby' or 'unconfirmed' (queue/turns); 'superseded';
+--         'withdrawn' (queue/withdraw);
 --         'needs', a space and the size of the next message, if that exceeds bytes_reserved; or an obstacle of
 --         pages/admission, which also has arguments of its own.
 --         Then come the number of selected messages that are gone, and 1 if the script has made dead letters.
 --         If there are messages, their token follows; three texts with spaces, of their sequences, the numbers of their
 --         deliveries and the ms of their first deliveries, of which the last two may have one value for all; and then
 --         the extras and the packed message of each. Those of a paged one are stand-ins (pages/stand-in).
---         A list of checkpoints may follow (job/checkpoints)
+--         A list of checkpoints may follow (job/checkpoints). With bytes_reserved, new deliveries end with their total
 -- Its arguments are:
 --   tokens          of each call: that of its deliveries
+--   has_polls       whether the calls can be withdrawn; polls then has the first token of each, unless tokens has
 --   lease_ms        0 to remove the messages at once
 --   max             the maximum number of messages of a call
 --   bytes_max       the size after which a call gets no more messages
@@ -31,6 +33,7 @@
 --                   the sequences of the matches that wait in groups, and of the ready messages that they may overtake
 --   consumer        the id of the consumer (queue/turns), or of its program if that is enough
 --   turns           'single' for a single active consumer, or 'shared' for the other rule of queue/turns
+--   is_admitted     whether the node knows that queue/turns has let the program in
 --   groups          if the queue keeps groups in order: 'one' for a consumer that gets one message of a group at a
 --                   time, or else a comma and then the sequence of the last message that it holds of each group
 --   rate, key_limits  those of the queue (pace/rate) and of its keys (pace/lanes), if it has any
@@ -53,12 +56,21 @@ local BATCHES_MAX, BATCHED_MAX = 500, 20000 -- a script may have to read all bat
 local max, keeps_empty = args.max, args.has_request_id and not args.is_long_poll
 local out, all_bytes, bytes_reserved = {}, 0, args.bytes_reserved or math.huge
 
+-- One command finds out that a queue has only plain messages, and that no poll is closed.
+local closed = {}
+for call = 1, args.has_polls and args.calls or 0 do
+  closed[call] = p:closed_poll((args.polls or args.tokens)[call])
+end
+local found = redis.call('EXISTS', p.LEASED, p.DELAYED, p.AGAIN, p.TAILS, unpack(closed))
+
 local open, tokens = {}, {} -- the calls that have no answer yet, and their tokens
 for call = 1, args.calls do
   local messages = known[call] and all_bytes < BYTES_AT_ONCE
     and recall.split_and_read(p, args, args.ANSWERS[call], known[call])
   if messages == 'superseded' then
     out[call] = {'superseded', 0, 0}
+  elseif found > 0 and closed[call] and redis.call('EXISTS', closed[call]) == 1 then
+    out[call] = {'withdrawn', 0, 0}
   elseif messages and messages.bytes > bytes_reserved then
     out[call] = {'needs ' .. messages.bytes, 0, 0}
   elseif messages and (messages[1] or keeps_empty) then
@@ -93,15 +105,20 @@ p.exists.LANES, p.in_parts = has_lanes and true, tonumber(counts[7] or 0)
 -- Due messages are made ready first, and at least as many as may be delivered, so that no new message is delivered
 -- before one whose lease has ended.
 local batched, batch_end = states.split_ended_batches(p, counts)
-local is_plain = redis.call('EXISTS', p.LEASED, p.DELAYED, p.AGAIN, p.TAILS) == 0
+local is_plain = found == 0 and not p.has_split
 local before = not is_plain and '(' .. p.now_text
-if before and redis.call('ZCOUNT', p.LEASED, '-inf', before) + redis.call('ZCOUNT', p.DELAYED, '-inf', before) > 0 then
+local next_due = before and states.next_delay_end(p)
+if before and (next_due and next_due < p.now or redis.call('ZCOUNT', p.LEASED, '-inf', before) > 0) then
   local at_most = math.max(DUE_AT_ONCE, #open * max)
   require('queue/retry').release_due(p, args, at_most, args.max_on_return)
   require('queue/expiry').remove_expired(p, args, at_most)
+  next_due = next_due and states.next_delay_end(p)
+end
+if args.is_long_poll then
+  p:announce_delay(next_due) -- a node keeps only the earliest time, and may not have listened before
 end
 
-local refusal = args.turns and max > 0 and require('queue/turns').claim(p, args, tokens)
+local refusal = args.turns and max > 0 and require('queue/turns').claim(p, args)
 if refusal then
   return refuse_all(refusal)
 end
@@ -127,6 +144,10 @@ local plan = {
 }
 local served, delivered = 0, 0
 
+local function add_position(answer)
+  answer[#answer + 1] = args.bytes_reserved and answer[4] and not args.selection and (counts[6] or 0) + delivered or nil
+end
+
 local most = math.min(#open * max, plan.may_lease, allowed)
 if args.may_batch and most >= 1 and not plan.lanes and (is_plain or redis.call('EXISTS', p.AGAIN, p.TAILS) == 0)
   and (batched < BATCHES_MAX or batched < BATCHED_MAX and redis.call('HLEN', p.BATCHES) < BATCHES_MAX) then
@@ -138,6 +159,7 @@ if args.may_batch and most >= 1 and not plan.lanes and (is_plain or redis.call('
     end
     served, delivered, all_bytes = served + 1, delivered + count, all_bytes + bytes
     out[open[served]] = answer
+    add_position(answer)
     if count > 0 or keeps_empty and answer[1] == 'done' then
       keep_answer(open[served], recall.memory_of_batch(tokens[served], seqs))
     end
@@ -165,6 +187,7 @@ if open[served + 1] then
         require('job/checkpoints').append(p, out[call], messages)
       end
       delivered, all_bytes = delivered + #messages, all_bytes + messages.bytes
+      add_position(out[call])
       if messages[1] or keeps_empty and outcome == 'done' then
         keep_answer(call, recall.memory_of_messages(args, args.ANSWERS[call], messages))
       end

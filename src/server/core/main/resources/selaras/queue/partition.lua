@@ -104,7 +104,7 @@ local function create(args)
   end
   return setmetatable({
     now = false, now_text = false, time = false, exists = {}, has_announced = false, has_split = false,
-    has_buried = false, in_parts = false
+    has_buried = false, in_parts = false, announced_due = false
   }, names)
 end
 
@@ -161,6 +161,20 @@ end
 -- Tells the waiting consumers on all nodes when to ask again, so that they need not ask in a loop until then.
 function partition.announce_time(p, time)
   redis.call('PUBLISH', p.channel, string.format('%.0f', time - p.now))
+end
+
+-- Does the same for a delay that ends soon. The sweep announces the others in time.
+function partition.announce_delay(p, due)
+  local LOOK_AHEAD_MS = 1500
+  if due and due - p.now <= LOOK_AHEAD_MS and due < (p.announced_due or math.huge) then
+    p.announced_due = due
+    p:announce_time(math.max(due, p.now) + 1)
+  end
+end
+
+-- Returns the key that marks a poll as withdrawn (queue/withdraw).
+function partition.closed_poll(p, first_token)
+  return p.prefix .. 'closed:' .. first_token
 end
 
 -- Returns for how many ms an empty partition or topic has been seen without a new message, and notes this look.

@@ -113,6 +113,16 @@ local function enter_ready(p, seq)
   update_lanes(p, {seq})
 end
 
+local function enter_delayed(p, seq, due)
+  redis.call('ZADD', p.DELAYED, due, seq)
+  p:announce_delay(tonumber(due))
+end
+
+-- Returns the time in ms when the first delay ends, or nil.
+function states.next_delay_end(p)
+  return tonumber(redis.call('ZRANGE', p.DELAYED, '0', '0', 'WITHSCORES')[2])
+end
+
 -- Notifies the waiting consumers if one was refused since the maximum number of messages was leased.
 local function announce_free_lease(p)
   if redis.call('HDEL', p.COUNTS, 'full') == 1 then
@@ -294,7 +304,7 @@ function states.store(p, it, usage, by_key)
       states.record_leader(p, it.seq, leader)
     end
   elseif it.due > p.now then
-    redis.call('ZADD', p.DELAYED, it.due, it.seq)
+    enter_delayed(p, it.seq, it.due)
   elseif offset then
     redis.call('ZADD', p.AGAIN, offset + it.seq, it.seq)
     p:announce()
@@ -420,7 +430,7 @@ function states.release_next(p, seq, key)
     if has_followed and redis.call('ZSCORE', p.LEASED, after) then
       return
     elseif tonumber(due) > p.now then
-      redis.call('ZADD', p.DELAYED, due, after)
+      enter_delayed(p, after, due)
     else
       enter_ready(p, after)
     end
@@ -580,7 +590,7 @@ function states.delay(p, seq, due)
     redis.call('HSET', p.NEXT, leader, string.format('%s:%.0f', seq, due))
     redis.call('HSET', p.DUE, seq, due)
   else
-    redis.call('ZADD', p.DELAYED, due, seq)
+    enter_delayed(p, seq, due)
   end
   update_lanes(p, {seq})
 end

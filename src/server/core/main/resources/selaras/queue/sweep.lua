@@ -68,12 +68,7 @@ end
 if tonumber(counts[1] or 0) > 0 or redis.call('EXISTS', p.LEASED, p.DELAYED, p.EXPIRIES) > 0 then
   work = work + require('queue/retry').release_due(p, args, args.max, args.max_deliveries, counts)
     + expiry.remove_expired(p, args, args.max)
-  -- waiting consumers would otherwise find a delay that ends before the next sweep up to a second late
-  local LOOK_AHEAD_MS = 1500
-  local due = redis.call('ZRANGEBYSCORE', p.DELAYED, p.now_text, p.now + LOOK_AHEAD_MS, 'WITHSCORES', 'LIMIT', 0, 1)[2]
-  if due then
-    p:announce_time(due + 1)
-  end
+  p:announce_delay(states.next_delay_end(p))
 end
 if (args.key_limits or has_lanes) and require('pace/filing').catch_up(p, args.key_limits or '') then
   work = work + 1

@@ -7,11 +7,11 @@
 --
 -- ConsumerName in Java makes the ids of programs and consumers, with which the tokens of their receipts begin. That of
 -- a program begins with y if its leases may be ended when it falls silent, and else with x. These keys all expire:
---   sign:<program>   the time in ms of its latest heartbeat. It exists only for a program that was let in
+--   sign:<program>   the time in ms of its latest heartbeat. It exists only for a program that was let in.
+--                    The node of a program that only waits remembers that instead (is_admitted), so nothing is written
 --   knock:<program>  of a program that stands by: the times of its first call, of its first call since it last paused,
 --                    and of its latest call
 --   doubt:<program>  of a program that holds messages: since when others have waited for its heartbeat
---   closed:<token>   of a poll whose consumer has closed without its response. If it arrives late, it takes no turn
 --   ASKED            the time when a program that stands by last asked, which the others answer with a heartbeat
 --   ACTIVE           the id of the active consumer, in a queue that has only one
 local leases = require 'queue/leases'
@@ -39,23 +39,10 @@ function turns.record_heartbeat(p, program)
   end
 end
 
--- late_poll  the token of a poll of the consumer that may still arrive, if any
-function turns.close(p, consumer, late_poll)
-  if late_poll then
-    redis.call('SET', p.prefix .. 'closed:' .. late_poll, 1, 'PX', KEPT_MS)
-  end
+function turns.close(p, consumer)
   if redis.call('GET', p.ACTIVE) == consumer then
     redis.call('DEL', p.ACTIVE)
   end
-end
-
-local function have_all_closed(p, tokens)
-  for _, token in ipairs(tokens) do
-    if redis.call('EXISTS', p.prefix .. 'closed:' .. token) == 0 then
-      return false
-    end
-  end
-  return true
 end
 
 -- Returns the times when a program first asked, and when it first did since it last paused.
@@ -107,7 +94,7 @@ local function let_in(p, program)
   redis.call('DEL', p.prefix .. 'knock:' .. program)
 end
 
-local function claim_single(p, args, program, tokens)
+local function claim_single(p, args, program)
   states.split_batches(p, math.huge) -- from before the queue had a single active consumer
   if not program then
     local is_taken = redis.call('EXISTS', p.ACTIVE, p.LEASED) > 0
@@ -119,8 +106,6 @@ local function claim_single(p, args, program, tokens)
   local active = redis.call('GET', p.ACTIVE)
   if active == args.consumer then
     return not has_fresh_heartbeat(p, program) and let_in(p, program)
-  elseif have_all_closed(p, tokens) then
-    return 'standby'
   elseif active or redis.call('EXISTS', p.LEASED) == 1 then
     local _, since = record_asking(p, program)
     if active and not is_silent(p, leases.program_of(active), since) then
@@ -135,12 +120,10 @@ local function claim_single(p, args, program, tokens)
   let_in(p, program)
 end
 
-local function claim_shared(p, args, program, tokens)
+local function claim_shared(p, args, program)
   if has_fresh_heartbeat(p, program) then
     return nil
-  elseif have_all_closed(p, tokens) then
-    return 'standby'
-  elseif not heartbeat_of(p, program) then
+  elseif not (args.is_admitted or heartbeat_of(p, program)) then
     states.split_batches(p, math.huge)
     local holder, held = only_holder(p)
     if holder and holder ~= program then
@@ -155,11 +138,10 @@ local function claim_shared(p, args, program, tokens)
 end
 
 -- Returns nothing if the consumer may go on; else 'standby', or 'unconfirmed' if a heartbeat is awaited.
--- args    see queue/consume
--- tokens  those of its calls
-function turns.claim(p, args, tokens)
+-- args  see queue/consume
+function turns.claim(p, args)
   local claim = args.turns == 'single' and claim_single or claim_shared
-  return claim(p, args, leases.program_of(args.consumer), tokens)
+  return claim(p, args, leases.program_of(args.consumer))
 end
 
 return turns

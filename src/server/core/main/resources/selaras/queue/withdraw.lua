@@ -1,24 +1,45 @@
--- Puts the messages of one poll back in their places, since its response has not reached the consumer. These
--- deliveries do not count. Nothing is stored for a poll, so that consuming costs no more: its messages are found by
--- the token of their receipts, in one page of META at a time. A repeated call has no effect.
---   token, named_token  that of the poll without the id of a consumer, and with it
---   staying             the sequences of the messages that stay leased
+-- Puts the messages of one poll back in their places, since they have not reached the consumer, and closes the poll, so
+-- that a node which has not noticed the loss leases nothing more for it. These deliveries do not count. Nothing is
+-- stored for a poll until then, so that consuming costs no more: its messages are found by the tokens of their receipts
+-- (PollTokens in Java), in one page of META at a time. A repeated call has no effect.
+--   firsts    the tokens that the first call of the poll may have
+--   prefixes  what precedes the five hexadecimal digits of the number in the token of a later call
+--   from      the number of the first call that is withdrawn
+--   staying   the sequences of the messages that stay leased
 -- Returns the cursor of the next page or '0' after the last one, and how many messages were put back
 local leases = require 'queue/leases'
 local states = require 'queue/states'
 
 local p = require('queue/partition').open(args)
-local PAGE = 500
+local PAGE, CLOSED_MS = 500, 30000 -- a node gives up on a silent client much sooner
 
-states.split_batch(p, args.token)
-states.split_batch(p, args.named_token)
+local function is_withdrawn(token)
+  for i, prefix in ipairs(args.prefixes) do
+    if token == args.firsts[i] then
+      return args.from == 0
+    elseif string.sub(token, 1, #prefix) == prefix then
+      return (tonumber(string.sub(token, #prefix + 1, #prefix + 5), 16) or -1) >= args.from
+    end
+  end
+end
+
+if args.cursor == '0' then
+  for _, token in ipairs(args.firsts) do
+    redis.call('SET', p:closed_poll(token), 1, 'PX', CLOSED_MS, 'NX')
+  end
+  for _, token in ipairs(redis.call('HKEYS', p.BATCHES)) do
+    if is_withdrawn(token) then
+      states.split_batch(p, token)
+    end
+  end
+end
 
 local is_passed = require('store/set-of')(args.staying) -- by sequence; a scan can return a message twice
 local seqs, metas = {}, {}
 local cursor, entries = unpack(redis.call('HSCAN', p.META, args.cursor, 'COUNT', PAGE))
 for i = 1, #entries, 2 do
-  local seq, token = entries[i], leases.token_in(entries[i + 1])
-  if not is_passed[seq] and (token == args.token or token == args.named_token) then
+  local seq = entries[i]
+  if not is_passed[seq] and is_withdrawn(leases.token_in(entries[i + 1])) then
     is_passed[seq], seqs[#seqs + 1], metas[seq] = true, seq, leases.unpack(entries[i + 1])
   end
 end

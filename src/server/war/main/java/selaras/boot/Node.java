@@ -77,7 +77,7 @@ public class Node implements ServletContextListener {
   public void contextInitialized(ServletContextEvent event) {
     Parts.STATE.endWaitsBy(parts.pendingGrants::stop);
     Parts.STATE.endWaitsBy(parts.openSubscriptions::close);
-    Parts.STATE.endWaitsBy(parts.longPolls::close);
+    Parts.STATE.endWaitsBy(parts.dispatcher::close);
     Parts.STATE.endWaitsBy(parts.jobWaits::close);
     deployment.listen();
   }
@@ -183,8 +183,8 @@ public class Node implements ServletContextListener {
           parts.pages.pager.noteGrowth(partition);
         });
     parts.jobParts.start(parts.settings.sweepInterval);
-    parts.queueNotifications.start(parts.longPolls);
-    parts.longPolls.start();
+    parts.queueNotifications.start(parts.dispatcher);
+    parts.dispatcher.start();
     new EvictionTasks(parts).start();
     UnusedRemoval.start(parts);
     HistoryTasks.start(parts);

@@ -19,7 +19,6 @@ import selaras.access.redis.RedisTokenBoard;
 import selaras.async.Background;
 import selaras.async.ElasticExecutor;
 import selaras.async.Piggyback;
-import selaras.async.ResponseBacklog;
 import selaras.cache.CacheKeys;
 import selaras.cache.CoherentCache;
 import selaras.cache.EvictedValues;
@@ -77,6 +76,7 @@ import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.redis.QueueNotifications;
 import selaras.queue.consumer.redis.RedisRecentConsumers;
+import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.redis.RedisMessageInspector;
 import selaras.queue.limit.Backlogs;
@@ -143,10 +143,10 @@ import selaras.webhook.redis.RedisWebhooks;
 @Singleton
 final class Parts {
   /**
-   * The divisor of the heap size that gives the limit for messages that their consumers have not
-   * read yet.
+   * The divisor of the heap size that gives the budget for large messages on their way to
+   * consumers. A body is in memory up to four times while it is read and written.
    */
-  private static final int SHARE_OF_BACKLOG = 8;
+  private static final int SHARE_OF_LEASES = 16;
 
   /** More than a call to Redis takes with all its retries. */
   private static final Duration LONGEST_CALL = Duration.ofSeconds(30);
@@ -308,16 +308,12 @@ final class Parts {
       new RedisQueueCatalog(store, partitions, queueLimits, share, memory);
 
   /** Counts the consumed messages that have not been written to their consumers yet. */
-  @Produces @Singleton
-  final ResponseBacklog backlog =
-      new ResponseBacklog(Runtime.getRuntime().maxMemory() / SHARE_OF_BACKLOG);
-
   final MessageCountLimit messageCountLimit =
       new MessageCountLimit(settings.storedMessagesMax, share, memory);
 
   @Produces @Singleton
   final RedisWorkQueue workQueue =
-      new RedisWorkQueue(queueCatalog, partitions, queueLimits, fences, backlog, messageCountLimit);
+      new RedisWorkQueue(queueCatalog, partitions, queueLimits, fences, messageCountLimit);
 
   @Produces @Singleton
   final RedisTransactions transactions =
@@ -355,11 +351,18 @@ final class Parts {
       new QueueNotifications(store, settings.queueSubscription, settlements);
 
   @Produces @Singleton
-  final LongPolls longPolls =
-      new LongPolls(
-          workQueue, queueNotifications, consumerLimits, queueLimits.batchMax(), share, callbacks);
+  final Dispatcher dispatcher =
+      new Dispatcher(
+          workQueue,
+          queueNotifications,
+          consumerLimits.ofDispatcher(
+              queueLimits, share, Runtime.getRuntime().maxMemory() / SHARE_OF_LEASES),
+          callbacks);
 
-  @Produces @Singleton final OpenSubscriptions openSubscriptions = new OpenSubscriptions(longPolls);
+  @Produces @Singleton final LongPolls longPolls = new LongPolls(dispatcher, workQueue);
+
+  @Produces @Singleton
+  final OpenSubscriptions openSubscriptions = new OpenSubscriptions(dispatcher);
 
   private final PartitionCalls partitionCalls =
       new PartitionCalls(queueCatalog, workQueue, queueLimits);
@@ -427,7 +430,7 @@ final class Parts {
   @Produces @Singleton
   final Forwarders forwarders =
       new Forwarders(
-          new RedisTopicLog(store, topicQueues, longPolls::messagesComing, piggyback),
+          new RedisTopicLog(store, topicQueues, dispatcher::messagesComing, piggyback),
           SnsCopyRule.factory(),
           topic -> partitionOwners.isOwnedHere(HiddenQueue.partitionOf(topic)),
           topic ->

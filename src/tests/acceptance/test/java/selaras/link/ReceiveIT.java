@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Api;
@@ -82,6 +86,71 @@ final class ReceiveIT {
         assertThat(firstResponse(note.json()).get("queue").getAsString())
             .endsWith(body.substring(1, 2));
       }
+    }
+  }
+
+  @Test
+  void standingGrant_pushesEachMessage_untilItsTotalIsSpentOrItIsWithdrawn() throws IOException {
+    String queue = "'standing':true,'queues':[{'queue':'$'}]";
+    try (RawLink link = subscribe(grant(1, 1, "'max':2," + queue))) {
+      List.of("1", "2", "3", "4").forEach(it -> send("", it));
+      int nextLease = 0;
+      for (int pushed = 0; pushed < 2; ) {
+        String note = link.next(Frame.Note.class).json();
+        pushed += firstResponse(note).get("pushed").getAsInt();
+        nextLease = firstResult(note).get("next_lease").getAsInt();
+      }
+
+      link.send(
+          new Frame.Note(
+              CALL, json("{'credit':[" + grant(1, 1, "'max':3,'standing':true") + "]}")));
+      assertThat(link.next(Frame.Push.class).message().content().json()).isEqualTo("3");
+
+      String lost = json("{'poll_id':'$-1-1','from_lease':" + nextLease + "}");
+      assertThat(node.post(2, "/queue/nack/" + name, lost).ok().text()).contains("\"returned\":1");
+      assertThat(node.post(3, "/queue/consume/" + name, "{}").ok().text())
+          .contains("\"message\":3", "\"deliveries\":1");
+    }
+  }
+
+  @Test
+  void clientThatDoesNotRead_isLeasedOnlyItsWindow_andKeepsItsLink() throws IOException {
+    int queues = 40;
+    String large = "'" + "x.".repeat(450_000) + "'";
+    IntStream.range(0, queues).forEach(it -> send("-" + it, large));
+    String grants =
+        IntStream.range(0, queues)
+            .mapToObj(it -> grant(it + 1, 1, "'queues':[{'queue':'$-" + it + "'}]"))
+            .collect(Collectors.joining(","));
+    try (RawLink link = subscribe(grants)) {
+      link.next(Frame.Note.class);
+      long leased =
+          IntStream.range(0, queues)
+              .peek(any -> heartbeat(link))
+              .filter(
+                  it ->
+                      node.get(2, "/queue/stats/" + name + "-" + it)
+                          .ok()
+                          .text()
+                          .contains("\"in_flight\":1"))
+              .count();
+      assertThat(leased).as("what fits into the window and the sockets").isBetween(1L, 30L);
+
+      for (int i = 1; i < queues; i++) {
+        heartbeat(link);
+        assertThat(link.next(Frame.Push.class).message().deliveries()).isEqualTo(1);
+      }
+    } finally {
+      IntStream.range(0, queues)
+          .forEach(it -> node.send("DELETE", 2, "/queue/" + name + "-" + it, null, null));
+    }
+  }
+
+  private static void heartbeat(RawLink link) {
+    try {
+      link.send(new Frame.Note(CALL, "{}"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

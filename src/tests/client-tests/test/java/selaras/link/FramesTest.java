@@ -146,6 +146,7 @@ class FramesTest {
               text(random),
               List.of(content(random)),
               500,
+              random.nextBoolean(),
               random.nextBoolean());
       case 2 ->
           List.of(new Frame.Cancel(id), new Frame.EndWait(id), new Frame.Note(id, text(random)))

@@ -3,11 +3,18 @@ package selaras.queue.consumer;
 import java.util.List;
 import selaras.access.LimitReached;
 import selaras.queue.Delivery;
+import selaras.queue.dispatch.Reservation;
 
 /** The result of a long poll. */
 public sealed interface ConsumeOutcome {
-  /** The messages, in order; empty if the wait has timed out. */
-  record Delivered(List<Delivery> deliveries) implements ConsumeOutcome {}
+  /**
+   * The messages, in order; empty if the wait has timed out.
+   *
+   * @param reservation must be released when they are written, or no longer needed
+   */
+  record Delivered(List<Delivery> deliveries, Reservation reservation) implements ConsumeOutcome {
+    public static final Delivered NOTHING = new Delivered(List.of(), Reservation.NONE);
+  }
 
   /** Refused: there is no room for another consumer to wait on this node. */
   record OverLimit(LimitReached limit) implements ConsumeOutcome {}

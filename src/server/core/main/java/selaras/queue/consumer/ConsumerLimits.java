@@ -1,6 +1,10 @@
 package selaras.queue.consumer;
 
 import java.time.Duration;
+import selaras.access.Capacity;
+import selaras.access.PrincipalShare;
+import selaras.queue.QueueLimits;
+import selaras.queue.dispatch.DispatchLimits;
 
 /**
  * The limits for the consumers that are connected to one node.
@@ -19,4 +23,18 @@ public record ConsumerLimits(
     int waitersOfNode,
     Duration poll,
     int subscribersMax,
-    int creditMax) {}
+    int creditMax) {
+  /**
+   * @param share the share of the waiting consumers that one principal may have
+   * @param nodeBytes see {@link DispatchLimits}
+   */
+  public DispatchLimits ofDispatcher(QueueLimits queues, PrincipalShare share, long nodeBytes) {
+    return new DispatchLimits(
+        new Capacity("waiters", "for one queue on one node", waitersOfQueue, PrincipalShare.WHOLE),
+        Capacity.ofNode("waiters", waitersOfNode, share),
+        poll,
+        Math.max(creditMax, queues.batchMax()),
+        2L * queues.batchBytes(), // a batch ends with the message that reaches its limit
+        nodeBytes);
+  }
+}

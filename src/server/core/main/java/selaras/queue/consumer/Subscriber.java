@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
+import selaras.queue.dispatch.Reservation;
 
 /**
  * A subscriber to one queue, which consumes the messages that are pushed to a client. It never
@@ -46,6 +47,9 @@ public final class Subscriber implements AutoCloseable {
   private final BooleanSupplier isConnected;
   private final Credit credit;
 
+  /** That of the latest messages, which are written before the next ones are asked for. */
+  private Reservation unwritten = Reservation.NONE;
+
   public Subscriber(
       LongPolls longPolls,
       Settlements settlements,
@@ -65,10 +69,11 @@ public final class Subscriber implements AutoCloseable {
    * A client that seems to be dead is disconnected; if it is alive, it can reconnect.
    */
   public ConsumeOutcome next(Duration atMost) throws InterruptedException {
+    unwritten.release();
     if (credit.free() == 0) {
       credit.await(atMost.toNanos());
       if (credit.free() == 0) {
-        return new ConsumeOutcome.Delivered(List.of());
+        return ConsumeOutcome.Delivered.NOTHING;
       }
     }
     if (credit.isIgnored()) {
@@ -76,6 +81,7 @@ public final class Subscriber implements AutoCloseable {
     }
     ConsumeOutcome outcome = take(Math.min(credit.free(), batchMax), atMost);
     if (outcome instanceof ConsumeOutcome.Delivered delivered) {
+      unwritten = delivered.reservation();
       Duration lease = options.visibility().orElseGet(options.queueVisibility());
       credit.use(delivered.deliveries(), lease.toNanos());
     }
@@ -88,7 +94,7 @@ public final class Subscriber implements AutoCloseable {
             options.owner(), watcher, Optional.empty(), Optional.empty(), options.callerMark());
     Consume command = new Consume(max, options.visibility(), false, Optional.empty()).by(caller);
     CompletableFuture<ConsumeOutcome> answer =
-        longPolls.consume(options.queue(), command, atMost, isConnected);
+        longPolls.consume(options.queue(), command, atMost, new LongPolls.Connection(isConnected));
     try {
       ConsumeOutcome outcome = answer.get();
       if (!isConnected.getAsBoolean()) {
@@ -110,6 +116,7 @@ public final class Subscriber implements AutoCloseable {
     boolean isAnswered = !answer.cancel(false) && !answer.isCompletedExceptionally();
     if (isAnswered && answer.join() instanceof ConsumeOutcome.Delivered it) {
       unsent(it.deliveries());
+      it.reservation().release();
     }
   }
 
@@ -127,6 +134,7 @@ public final class Subscriber implements AutoCloseable {
 
   @Override
   public void close() {
+    unwritten.release();
     credit.close();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The consumers that are connected to this node: long polls that wait for messages, and subscribers
- * that messages are pushed to. Pure Java, like {@link selaras.queue}.
+ * The long polls and message streams of this node, as adapters on {@link selaras.queue.dispatch}.
+ * Pure Java, like {@link selaras.queue}.
  */
 package selaras.queue.consumer;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +19,7 @@ import selaras.queue.Delivery;
 import selaras.queue.DoesNotFitException;
 import selaras.queue.MessageId;
 import selaras.queue.Partition;
+import selaras.queue.PollWithdrawnException;
 import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.paging.PageTexts;
@@ -218,9 +220,9 @@ final class ConsumeCall {
 
   /** Is positive if the call has a reservation, since the script takes 0 for none. */
   private long bytesLeft() {
-    return command.reservedBytes() == 0
+    return command.dispatch().reservedBytes() == 0
         ? 0
-        : Math.max(1, command.reservedBytes() - Delivery.chars(taken));
+        : Math.max(1, command.dispatch().reservedBytes() - Delivery.chars(taken));
   }
 
   /** Takes at most {@code max} messages from one partition. */
@@ -284,12 +286,18 @@ final class ConsumeCall {
   }
 
   private CompletableFuture<Offered> lease(Partition partition, ScriptCall call) {
-    String drawn =
-        command.caller().pollId().map(WithdrawCall::tokenOf).orElseGet(RequestId::random);
+    Consume.Caller caller = command.caller();
     String mark =
-        command.caller().consumer().map(it -> it.name().mark()).orElse(command.caller().watcher());
-    String token = command.caller().owner().mark(mark + command.caller().mark() + drawn);
-    return ask(partition, call.data("tokens", List.of(token)), atHand(partition));
+        caller.consumer().map(it -> it.name().mark()).orElse(caller.watcher()) + caller.mark();
+    Optional<PollTokens> poll = caller.pollId().map(id -> new PollTokens(id, caller.owner(), mark));
+    String first =
+        poll.map(PollTokens::first).orElseGet(() -> caller.owner().mark(mark + RequestId.random()));
+    int number = command.dispatch().number();
+    ScriptCall marked =
+        number == 0 || poll.isEmpty()
+            ? call.data("tokens", List.of(first))
+            : call.data("tokens", List.of(poll.get().later(number))).data("polls", List.of(first));
+    return ask(partition, marked.with("has_polls", poll.isPresent()), atHand(partition));
   }
 
   /**
@@ -324,6 +332,7 @@ final class ConsumeCall {
         .forDelivery(quota, named)
         .with("consumer", consumer())
         .with("turns", turns())
+        .with("is_admitted", command.dispatch().isAdmitted())
         .withIf(sharesTimeLimit(), "taken_before", taken.size())
         .with("may_batch", mayBatch(max));
   }
@@ -453,6 +462,9 @@ final class ConsumeCall {
       Partition partition, List<?> answer, List<PageTexts> held) {
     Object outcome = answer.getFirst();
     RememberedAnswers.checkNotSuperseded(outcome);
+    if (outcome.equals("withdrawn")) {
+      throw new PollWithdrawnException();
+    }
     boolean isUnconfirmed = outcome.equals("unconfirmed");
     if ((isUnconfirmed || outcome.equals("standby")) && command.caller().consumer().isPresent()) {
       throw new StandbyException(isUnconfirmed);
@@ -477,8 +489,10 @@ final class ConsumeCall {
     if (answer.size() == BEFORE_MESSAGES) {
       return CompletableFuture.completedFuture(offered);
     }
-    Map<String, String> checkpoints = checkpointsIn(answer);
-    int end = answer.size() - (checkpoints.isEmpty() ? 0 : 1);
+    long position = answer.getLast() instanceof Long it ? it : 0;
+    List<?> rest = answer.subList(0, answer.size() - (position > 0 ? 1 : 0));
+    Map<String, String> checkpoints = checkpointsIn(rest);
+    int end = rest.size() - (checkpoints.isEmpty() ? 0 : 1);
     var messages = new PackedMessage.Columns(answer.subList(BEFORE_MESSAGES, end));
     return DeliveredTexts.of(partitions, partition, messages, held, leaseTime().dividedBy(2))
         .thenApply(
@@ -488,8 +502,8 @@ final class ConsumeCall {
                     checkpoints.getOrDefault(it.receipt().messageId().sequence(), "");
                 taken.add(it.limitedBy(timeLimit()).withCheckpoint(checkpoint));
               }
-              if (outcome.equals("emptied") && read.isWhole() && definition.partitions() == 1) {
-                taken.add(taken.removeLast().asLast());
+              if (read.isWhole() && definition.partitions() == 1) {
+                taken.add(taken.removeLast().endingCall(outcome.equals("emptied"), position));
               }
               return offered;
             });

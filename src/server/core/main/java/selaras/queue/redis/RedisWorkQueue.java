@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import selaras.access.Owner;
 import selaras.async.Futures;
-import selaras.async.ResponseBacklog;
 import selaras.queue.Consume;
 import selaras.queue.DefineOutcome;
 import selaras.queue.Delivery;
@@ -31,7 +30,6 @@ import selaras.queue.ProduceOutcome;
 import selaras.queue.ProduceOutcome.AlreadyRefused;
 import selaras.queue.ProduceOutcome.NoSuchQueue;
 import selaras.queue.ProduceOutcome.QueueFull;
-import selaras.queue.QueueBusyException;
 import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.QueueMaintenance;
@@ -63,7 +61,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   private final QueueLimits limits;
   private final ConsumeCall.Parts consuming;
   private final Fences fences;
-  private final ResponseBacklog backlog;
   private final MessageCountLimit messageLimit;
   private final QueueAdmission admission;
   private final SettleCalls settling;
@@ -71,16 +68,11 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   private final DeadLetterTrigger deadLetters = new DeadLetterTrigger();
   private volatile Consumer<Partition> noticeListener = partition -> {};
 
-  /**
-   * @param backlog the responses that clients have not read yet; while it is full, no messages are
-   *     delivered
-   */
   public RedisWorkQueue(
       RedisQueueCatalog catalog,
       PartitionScripts partitions,
       QueueLimits limits,
       Fences fences,
-      ResponseBacklog backlog,
       MessageCountLimit messageLimit) {
     this.messageLimit = messageLimit;
     this.catalog = catalog;
@@ -89,7 +81,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     Searches searches = new Searches(partitions::execute, System::nanoTime);
     this.consuming = new ConsumeCall.Parts(limits.batchBytes(), deadLetters, searches);
     this.fences = fences;
-    this.backlog = backlog;
     this.admission = new QueueAdmission(catalog.memory());
     this.settling = new SettleCalls(catalog, partitions, limits, deadLetters);
     this.held = new HeldMessages(catalog, partitions, limits);
@@ -403,10 +394,6 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     if (!context.exists() && command.requestId().isEmpty()) {
       return completedFuture(List.of());
     }
-    if (backlog.isFull()) {
-      return CompletableFuture.failedFuture(
-          new QueueBusyException("consumers have not read the messages they were sent before"));
-    }
     // an empty answer is remembered too if the client sent a request id
     RequestId request = RequestId.of(command.requestId(), limits);
     return new ConsumeCall(context, command, request, consuming).run();
@@ -441,8 +428,12 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
 
   @Override
   public CompletableFuture<Integer> withdraw(String queue, Consume.Withdrawal command) {
+    // the poll is closed even if the queue does not exist yet
     return catalog.withQueue(
-        queue, it -> new WithdrawCall(queue, command, it.scripts()).run(it.partitions().size()));
+        queue,
+        it ->
+            new WithdrawCall(queue, command, it.scripts())
+                .run(Math.max(1, it.partitions().size())));
   }
 
   @Override
@@ -463,21 +454,17 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
   @Override
   public CompletableFuture<Void> closed(
       String queue, Owner owner, ConsumerName consumer, Optional<String> pollId) {
-    String token =
-        pollId.map(id -> owner.mark(consumer.mark() + WithdrawCall.tokenOf(id))).orElse("");
     var call =
-        QueueScripts.HEARTBEAT
-            .call()
-            .with("consumer", consumer.mark())
-            .with("has_closed", true)
-            .with("late_poll", token);
-    CompletableFuture<Void> noted = partitions.run(new Partition(queue, 0), call).thenRun(() -> {});
-    if (pollId.isEmpty()) {
-      return noted;
-    }
-    // an earlier withdrawal may have overtaken the poll
-    var withdrawal = new Consume.Withdrawal(pollId.get(), List.of(), owner, Optional.of(consumer));
-    return noted.thenCompose(done -> withdraw(queue, withdrawal)).thenRun(() -> {});
+        QueueScripts.HEARTBEAT.call().with("consumer", consumer.mark()).with("has_closed", true);
+    // first, so that the poll cannot make it the active consumer again
+    CompletableFuture<?> withdrawn =
+        pollId
+            .map(id -> new Consume.Withdrawal(id, List.of(), owner, Optional.of(consumer)))
+            .map(it -> withdraw(queue, it))
+            .orElseGet(() -> completedFuture(0));
+    return withdrawn
+        .thenCompose(done -> partitions.run(new Partition(queue, 0), call))
+        .thenRun(() -> {});
   }
 
   @Override

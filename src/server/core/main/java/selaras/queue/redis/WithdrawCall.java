@@ -3,7 +3,7 @@ package selaras.queue.redis;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import selaras.access.Sha256;
+import java.util.stream.Stream;
 import selaras.queue.Consume;
 import selaras.queue.MessageId;
 import selaras.queue.Partition;
@@ -15,7 +15,6 @@ import selaras.store.redis.ScriptCall;
  * that no script delays other calls.
  */
 final class WithdrawCall {
-  private static final int TOKEN_DIGITS = 16;
   private static final String FIRST_PAGE = "0";
 
   private final String queue;
@@ -28,18 +27,17 @@ final class WithdrawCall {
     this.queue = queue;
     this.command = command;
     this.partitions = partitions;
-    String drawn = tokenOf(command.pollId());
-    String mark = command.consumer().map(ConsumerName::mark).orElse("");
+    // the consumer need not have named itself in the poll
+    List<PollTokens> tokens =
+        Stream.concat(Stream.of(""), command.consumer().map(ConsumerName::mark).stream())
+            .map(mark -> new PollTokens(command.pollId(), command.owner(), mark))
+            .toList();
     this.call =
         QueueScripts.WITHDRAW
             .call()
-            .data("token", command.owner().mark(drawn))
-            .data("named_token", command.owner().mark(mark + drawn));
-  }
-
-  /** Returns the token of the receipts of a poll, which has the form of a random one. */
-  static String tokenOf(String pollId) {
-    return Sha256.of(pollId).substring(0, TOKEN_DIGITS);
+            .with("from", command.from())
+            .data("firsts", tokens, PollTokens::first)
+            .data("prefixes", tokens, PollTokens::laterPrefix);
   }
 
   /** Returns how many messages were put back. */

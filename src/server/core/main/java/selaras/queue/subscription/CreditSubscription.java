@@ -7,7 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import selaras.queue.consumer.LongPolls;
+import java.util.function.Consumer;
+import selaras.queue.dispatch.ByteWindow;
+import selaras.queue.dispatch.CreditGrant;
+import selaras.queue.dispatch.Dispatcher;
+import selaras.queue.dispatch.GrantResult;
+import selaras.queue.dispatch.Recipient;
 
 /** The pools of one client on this node. Thread-safe. */
 public final class CreditSubscription {
@@ -23,8 +28,8 @@ public final class CreditSubscription {
    */
   private static final Duration MAX_AGE = Duration.ofSeconds(50);
 
-  private final LongPolls lines;
-  private final ResultReceiver results;
+  private final Dispatcher dispatcher;
+  private final Client client;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Map<Integer, Sized> pools = new HashMap<>();
   private final long opened = System.nanoTime();
@@ -37,11 +42,38 @@ public final class CreditSubscription {
 
   private boolean isClosed;
 
-  private record Sized(CreditPool pool, int queues) {}
+  /** The client, as its pools see it. No method may block. */
+  public interface Client {
+    /** Takes a result, and releases its reservation when the messages are written. */
+    void accept(GrantResult result);
 
-  CreditSubscription(LongPolls lines, ResultReceiver results) {
-    this.lines = lines;
-    this.results = results;
+    boolean isConnected();
+
+    ByteWindow window();
+  }
+
+  private final class OfPool implements Recipient {
+    @Override
+    public void accept(GrantResult result) {
+      client.accept(result);
+    }
+
+    @Override
+    public void closed() {
+      finishOne();
+    }
+
+    @Override
+    public boolean isConnected() {
+      return client.isConnected();
+    }
+  }
+
+  private record Sized(Dispatcher.Credit pool, int queues) {}
+
+  CreditSubscription(Dispatcher dispatcher, Client client) {
+    this.dispatcher = dispatcher;
+    this.client = client;
   }
 
   /**
@@ -50,7 +82,7 @@ public final class CreditSubscription {
    * @throws IllegalArgumentException if the pool is new and has no queues, or if there are too many
    */
   public void grant(CreditGrant grant) {
-    CreditPool pool;
+    Dispatcher.Credit pool;
     synchronized (this) {
       if (isClosed) {
         return;
@@ -60,7 +92,7 @@ public final class CreditSubscription {
     pool.grant(grant);
   }
 
-  private CreditPool poolFor(CreditGrant grant) {
+  private Dispatcher.Credit poolFor(CreditGrant grant) {
     Sized known = pools.get(grant.pool());
     if (grant.queues().isEmpty()) {
       if (known == null) {
@@ -75,7 +107,8 @@ public final class CreditSubscription {
     }
     queues = all;
     unfinished += known == null ? 1 : 0;
-    CreditPool pool = known == null ? new CreditPool(lines, results) : known.pool();
+    Dispatcher.Credit pool =
+        known == null ? dispatcher.pool(new OfPool(), client.window()) : known.pool();
     pools.put(grant.pool(), new Sized(pool, size));
     return pool;
   }
@@ -85,7 +118,7 @@ public final class CreditSubscription {
     known(grant.pool()).ifPresent(it -> it.grant(grant));
   }
 
-  private synchronized Optional<CreditPool> known(int pool) {
+  private synchronized Optional<Dispatcher.Credit> known(int pool) {
     return Optional.ofNullable(pools.get(pool)).map(Sized::pool);
   }
 
@@ -95,13 +128,17 @@ public final class CreditSubscription {
   }
 
   public void drop(int pool) {
+    drop(pool, Dispatcher.Credit::close);
+  }
+
+  private void drop(int pool, Consumer<Dispatcher.Credit> how) {
     Sized dropped;
     synchronized (this) {
       dropped = pools.remove(pool);
       queues -= dropped == null ? 0 : dropped.queues();
     }
     if (dropped != null) {
-      dropped.pool().close().thenRun(this::finishOne);
+      how.accept(dropped.pool());
     }
   }
 
@@ -117,12 +154,21 @@ public final class CreditSubscription {
     if (left <= 0) {
       close();
     } else if (!ended.isDone()) {
-      check = lines.after(Duration.ofNanos(left), this::expectHeartbeats);
+      check = dispatcher.after(Duration.ofNanos(left), this::expectHeartbeats);
     }
   }
 
-  /** Takes no more credit. Rounds that are in flight still report their results. */
+  /** Takes no more credit. Leases that are in flight still report their results. */
   public void close() {
+    end(Dispatcher.Credit::close);
+  }
+
+  /** Ends at once, because the client has gone. Leases that are in flight are handed back. */
+  public void abandon() {
+    end(Dispatcher.Credit::abandon);
+  }
+
+  private void end(Consumer<Dispatcher.Credit> how) {
     List<Integer> all;
     synchronized (this) {
       if (isClosed) {
@@ -134,7 +180,7 @@ public final class CreditSubscription {
     if (check != null) {
       check.cancel(false);
     }
-    all.forEach(this::drop);
+    all.forEach(pool -> drop(pool, how));
     finishOne();
   }
 

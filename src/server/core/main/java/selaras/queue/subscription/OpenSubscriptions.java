@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import selaras.access.Owner;
-import selaras.queue.consumer.LongPolls;
+import selaras.queue.dispatch.Dispatcher;
 
 /** The subscriptions on this node. Thread-safe. */
 public final class OpenSubscriptions implements AutoCloseable {
-  private final LongPolls lines;
+  private final Dispatcher dispatcher;
   private final Set<CreditSubscription> all = ConcurrentHashMap.newKeySet();
   private final Map<Name, CreditSubscription> named = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
   private record Name(Owner owner, String id) {}
 
-  public OpenSubscriptions(LongPolls lines) {
-    this.lines = lines;
+  public OpenSubscriptions(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
   }
 
   /**
@@ -25,8 +25,9 @@ public final class OpenSubscriptions implements AutoCloseable {
    *
    * @param id the name by which its owner can {@link #find} it
    */
-  public CreditSubscription open(Owner owner, Optional<String> id, ResultReceiver results) {
-    CreditSubscription opened = new CreditSubscription(lines, results);
+  public CreditSubscription open(
+      Owner owner, Optional<String> id, CreditSubscription.Client client) {
+    CreditSubscription opened = new CreditSubscription(dispatcher, client);
     Optional<Name> name = id.map(it -> new Name(owner, it));
     all.add(opened);
     name.ifPresent(it -> named.put(it, opened));
@@ -45,13 +46,6 @@ public final class OpenSubscriptions implements AutoCloseable {
 
   public Optional<CreditSubscription> find(Owner owner, String id) {
     return Optional.ofNullable(named.get(new Name(owner, id)));
-  }
-
-  /** Returns the messages of a result that cannot reach its client. */
-  public void returnToQueues(GrantResult result) {
-    result.responses().stream()
-        .filter(it -> !it.deliveries().isEmpty())
-        .forEach(it -> lines.returnToQueue(it.queue(), it.deliveries()));
   }
 
   @Override

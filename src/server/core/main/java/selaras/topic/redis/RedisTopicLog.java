@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import selaras.async.CallBatch;
 import selaras.async.Futures;
@@ -42,29 +42,32 @@ public final class RedisTopicLog implements TopicLog {
   private final TopicCatalog catalog;
   private final TemporaryCatalog temporaries;
   private final TopicQueues queues;
-  private final Consumer<String> copiesComing;
+  private final ObjIntConsumer<String> copiesComing;
   private final Piggyback piggyback;
   private final Semaphore riders;
   private final boolean mayWait;
 
   /** Creates a log that shares its round trips with neither publishers nor consumers. */
   public RedisTopicLog(RedisStore store, TopicQueues queues) {
-    this(store, queues, any -> {}, Piggyback.disabled());
+    this(store, queues, (queue, count) -> {}, Piggyback.disabled());
   }
 
   /**
-   * @param copiesComing may begin a poll of a queue, which then follows its copies in their round
-   *     trip
+   * @param copiesComing may begin a lease from a queue, which then follows its copies in their
+   *     round trip
    */
   public RedisTopicLog(
-      RedisStore store, TopicQueues queues, Consumer<String> copiesComing, Piggyback piggyback) {
+      RedisStore store,
+      TopicQueues queues,
+      ObjIntConsumer<String> copiesComing,
+      Piggyback piggyback) {
     this(store, queues, copiesComing, piggyback, new Semaphore(MAX_RIDERS), false);
   }
 
   private RedisTopicLog(
       RedisStore store,
       TopicQueues queues,
-      Consumer<String> copiesComing,
+      ObjIntConsumer<String> copiesComing,
       Piggyback piggyback,
       Semaphore riders,
       boolean mayWait) {
@@ -201,7 +204,7 @@ public final class RedisTopicLog implements TopicLog {
     Supplier<CompletableFuture<List<CompletableFuture<OptionalInt>>>> sendAndPoll =
         () -> {
           copying.send();
-          shipments.forEach(it -> copiesComing.accept(it.target()));
+          shipments.forEach(it -> copiesComing.accept(it.target(), it.copies().size()));
           return CompletableFuture.completedFuture(results);
         };
     return shipments.isEmpty() ? results : run(() -> CallBatch.inOneRoundTrip(sendAndPoll));

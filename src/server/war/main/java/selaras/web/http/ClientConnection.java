@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import selaras.link.PushedMessage;
+import selaras.queue.dispatch.ByteWindow;
 
 /**
  * The connection between this node and the client of one request. It shows whether the client has
@@ -67,6 +68,19 @@ public interface ClientConnection {
     return Optional.empty();
   }
 
+  /** Returns the window for the messages of this call. The calls of a link share one. */
+  default ByteWindow window() {
+    return new ByteWindow();
+  }
+
+  /**
+   * Runs an action once the response has left this node's heap. To be called when it has been
+   * passed to the server, which over HTTP means that it is written.
+   */
+  default void afterResponse(Runnable action) {
+    action.run();
+  }
+
   /** Returns the way to exchange notes within the call, which only a link has. */
   default Optional<Notes> notes() {
     return Optional.empty();
@@ -77,11 +91,14 @@ public interface ClientConnection {
     /** Passes the client's notes to a listener, one at a time and in order. */
     void listen(Consumer<String> listener);
 
-    /** Sends messages and the note that describes them. Does not block. */
-    void send(List<PushedMessage> messages, String json);
-
-    /** Returns whether this link, or all links together, have too much that is not written. */
-    boolean isBackedUp();
+    /**
+     * Sends messages and the note that describes them. Does not block.
+     *
+     * @param lane notes keep their order only within a lane
+     * @param atEnd learns whether the note may have arrived, once it is written or the link has
+     *     ended
+     */
+    void send(int lane, List<PushedMessage> messages, String json, Consumer<Boolean> atEnd);
   }
 
   /** The part of the server that has the connections. */

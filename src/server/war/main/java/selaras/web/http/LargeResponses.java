@@ -1,7 +1,6 @@
 package selaras.web.http;
 
 import jakarta.annotation.PreDestroy;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -9,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import selaras.async.ElasticExecutor;
 import selaras.async.ResponseBacklog;
+import selaras.queue.dispatch.Reservation;
 
 /**
  * Writes long responses in separate threads. When a client reads slowly or not at all and the
@@ -32,18 +32,8 @@ public class LargeResponses {
   private final ElasticExecutor messageThreads = new ElasticExecutor("messages");
   private final ElasticExecutor valueThreads = new ElasticExecutor("values");
   private final ElasticExecutor listThreads = new ElasticExecutor("lists");
-  private final ResponseBacklog messages;
   private final ResponseBacklog values =
       new ResponseBacklog(Runtime.getRuntime().maxMemory() / VALUES_DIVISOR);
-
-  /**
-   * @param messages counts the consumed messages that clients have not read yet; while it is full,
-   *     no more messages are consumed
-   */
-  @Inject
-  LargeResponses(ResponseBacklog messages) {
-    this.messages = messages;
-  }
 
   /** Returns a future that is completed in a thread for lists, since a list may be long. */
   public <T> CompletableFuture<T> ofList(CompletableFuture<T> answer) {
@@ -61,14 +51,39 @@ public class LargeResponses {
   /**
    * Returns a future that is completed in a thread for messages if they are long. Short messages
    * stay in the current thread.
+   *
+   * @param reservation is released when the call's response is written
    */
-  public <T> CompletableFuture<T> ofMessages(CompletableFuture<T> answer, ToLongFunction<T> chars) {
-    return unlessShort(answer, chars, messages, messageThreads);
+  public <T> CompletableFuture<T> ofMessages(
+      Call call, T messages, long chars, Reservation reservation) {
+    Runnable release = () -> call.connection().afterResponse(reservation::release);
+    CompletableFuture<T> known = CompletableFuture.completedFuture(messages);
+    if (chars <= SHORT_CHARS) {
+      release.run();
+      return known;
+    }
+    return known.thenApplyAsync(
+        Function.identity(),
+        writing ->
+            messageThreads.execute(
+                () -> {
+                  try {
+                    writing.run();
+                  } finally {
+                    release.run();
+                  }
+                }));
   }
 
-  /** Does the same as {@link #ofMessages} for cached values. */
+  /** Returns a future that is completed in a thread for cached values if they are long. */
   public <T> CompletableFuture<T> ofValues(CompletableFuture<T> answer, ToLongFunction<T> chars) {
-    return unlessShort(answer, chars, values, valueThreads);
+    return answer.thenCompose(
+        known -> {
+          long length = chars.applyAsLong(known);
+          return length > SHORT_CHARS
+              ? answer.thenApplyAsync(Function.identity(), values.counting(length, valueThreads))
+              : answer;
+        });
   }
 
   /**
@@ -85,20 +100,6 @@ public class LargeResponses {
               return known;
             }),
         chars);
-  }
-
-  private static <T> CompletableFuture<T> unlessShort(
-      CompletableFuture<T> answer,
-      ToLongFunction<T> chars,
-      ResponseBacklog backlog,
-      ElasticExecutor threads) {
-    return answer.thenCompose(
-        known -> {
-          long length = chars.applyAsLong(known);
-          return length > SHORT_CHARS
-              ? answer.thenApplyAsync(Function.identity(), backlog.counting(length, threads))
-              : answer;
-        });
   }
 
   /**

@@ -22,10 +22,11 @@ final class CallNotes implements ClientConnection.Notes {
   /** What a note costs beside its text, so that empty ones count too. */
   private static final int CHARS_PER_NOTE = 64;
 
-  /** A client that waits for its results has at most one on its way for each pool. */
+  /** A client that waits for its results has only a few on their way for each pool. */
   private static final int MAX_UNWRITTEN = 2 * CreditSubscription.MAX_QUEUES;
 
   private final int id;
+  private final boolean interleaves;
   private final OutgoingFrames outbox;
   private final Queue<String> unread = new ConcurrentLinkedQueue<>();
   private final AtomicInteger unreadChars = new AtomicInteger();
@@ -33,8 +34,9 @@ final class CallNotes implements ClientConnection.Notes {
   private final SerialSteps steps = new SerialSteps();
   private volatile Consumer<String> listener;
 
-  CallNotes(int id, OutgoingFrames outbox) {
-    this.id = id;
+  CallNotes(Frame.Ask ask, OutgoingFrames outbox) {
+    this.id = ask.id();
+    this.interleaves = ask.interleaves();
     this.outbox = outbox;
   }
 
@@ -64,13 +66,15 @@ final class CallNotes implements ClientConnection.Notes {
   }
 
   @Override
-  public boolean isBackedUp() {
-    return outbox.isFull() || outbox.areAllFull();
-  }
-
-  @Override
-  public void send(List<PushedMessage> messages, String json) {
+  public void send(int lane, List<PushedMessage> messages, String json, Consumer<Boolean> atEnd) {
     unwritten.incrementAndGet();
-    outbox.add(messages, new Frame.Note(id, json), unwritten::decrementAndGet);
+    outbox.addNote(
+        messages,
+        new Frame.Note(id, json),
+        outbox.route(id, lane, interleaves),
+        mayHaveArrived -> {
+          unwritten.decrementAndGet();
+          atEnd.accept(mayHaveArrived);
+        });
   }
 }

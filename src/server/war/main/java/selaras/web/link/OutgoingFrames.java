@@ -2,24 +2,20 @@ package selaras.web.link;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import selaras.async.CallBatch;
 import selaras.link.Frame;
-import selaras.link.FrameCodec;
-import selaras.link.FrameParts;
 import selaras.link.PushedMessage;
 import selaras.link.WebSockets;
 
 /**
- * What a link has yet to write. The replies take turns, so that a long one delays no short one, and
- * those that wait share a write. One thread at a time writes. Thread-safe.
+ * What a link has yet to write. The parcels {@linkplain ParcelTurns take turns}, and those that
+ * wait share a write. One thread at a time writes. Thread-safe.
  */
 final class OutgoingFrames {
   /** The characters that may wait for one link, before its further calls are declined. */
@@ -41,7 +37,12 @@ final class OutgoingFrames {
 
   private final List<Parcel> ending = new ArrayList<>();
 
-  private final Deque<Parcel> waiting = new ArrayDeque<>();
+  private final ParcelTurns waiting = new ParcelTurns();
+  private final AtomicInteger partIds = new AtomicInteger();
+
+  /** The parcel that the writing thread is encoding, or null. */
+  private Parcel current;
+
   private long chars;
   private ByteBuffer pong;
   private boolean isWriting;
@@ -49,47 +50,6 @@ final class OutgoingFrames {
 
   /** The status of the Close that is written before the link ends, or 0. */
   private int closeStatus;
-
-  /** The frames of one call, which are encoded when their turn has come. */
-  private static final class Parcel {
-    final Frame last;
-    final Iterator<PushedMessage> messages;
-    final long chars;
-    final Runnable atEnd;
-    private ByteBuffer current = ByteBuffer.allocate(0);
-    private boolean isAtLast;
-
-    Parcel(List<PushedMessage> messages, Frame last, Runnable atEnd) {
-      this.last = last;
-      this.messages = messages.iterator();
-      this.atEnd = atEnd;
-      long all =
-          switch (last) {
-            case Frame.Reply reply -> reply.json().length();
-            case Frame.Note note -> note.json().length();
-            default -> 0;
-          };
-      for (PushedMessage message : messages) {
-        all += message.content().length();
-        for (PushedMessage.Property property : message.properties()) {
-          all += property.text().length();
-        }
-      }
-      this.chars = all;
-    }
-
-    boolean isDone() {
-      return isAtLast && !current.hasRemaining();
-    }
-
-    ByteBuffer next() {
-      if (!current.hasRemaining()) {
-        isAtLast = !messages.hasNext();
-        current = FrameCodec.encode(isAtLast ? last : new Frame.Push(last.id(), messages.next()));
-      }
-      return FrameParts.next(last.id(), current);
-    }
-  }
 
   /**
    * @param writers has a thread for each link that writes
@@ -103,17 +63,43 @@ final class OutgoingFrames {
   }
 
   /**
-   * Adds the frames of a call. The replies of one {@link CallBatch} share a write. Does not block.
+   * Returns the route of a call's parcels.
+   *
+   * @param interleaves whether the client lets the notes of different lanes overtake each other
+   */
+  Parcel.Route route(int callId, int lane, boolean interleaves) {
+    return interleaves
+        ? new Parcel.Route(lane, partIds.decrementAndGet() | Integer.MIN_VALUE)
+        : new Parcel.Route(0, callId);
+  }
+
+  /**
+   * Adds the last frames of a call. The replies of one {@link CallBatch} share a write. Does not
+   * block.
    *
    * @param atEnd runs when they are written or the link has ended
    */
-  void add(List<PushedMessage> messages, Frame last, Runnable atEnd) {
-    Parcel parcel = new Parcel(messages, last, atEnd);
-    if (isFull()
-        && parcel.chars > TURN_BYTES
-        && charsOfAllLinks.get() + parcel.chars >= MAX_CHARS_OF_ALL) {
+  void add(List<PushedMessage> messages, Frame last, Parcel.Route route, Runnable atEnd) {
+    long size = last instanceof Frame.Reply reply ? reply.json().length() : 0;
+    for (PushedMessage message : messages) {
+      size += message.content().length();
+      for (PushedMessage.Property property : message.properties()) {
+        size += property.text().length();
+      }
+    }
+    if (isFull() && size > TURN_BYTES && charsOfAllLinks.get() + size >= MAX_CHARS_OF_ALL) {
       endLink.run(); // calls that were taken earlier would otherwise use up the room of all links
     }
+    add(new Parcel(messages, last, route, size, any -> atEnd.run()));
+  }
+
+  /** Adds a note. Its messages are not counted here, since the dispatcher has reserved them. */
+  void addNote(
+      List<PushedMessage> messages, Frame.Note note, Parcel.Route route, Parcel.Ending ending) {
+    add(new Parcel(messages, note, route, 0, ending));
+  }
+
+  private void add(Parcel parcel) {
     boolean isLate;
     synchronized (this) {
       count(parcel.chars);
@@ -215,37 +201,36 @@ final class OutgoingFrames {
         pong = null;
       }
     }
-    for (Parcel next; buffer.remaining() >= TURN_BYTES && (next = poll()) != null; ) {
-      ending.add(next);
-      do {
-        WebSockets.putOfNode(buffer, WebSockets.BINARY, next.next());
-      } while (buffer.remaining() >= TURN_BYTES && !next.isDone());
-      if (!next.isDone() && putBack(next)) {
-        ending.removeLast();
+    for (Parcel next; buffer.remaining() >= TURN_BYTES && (next = beginTurn()) != null; ) {
+      try {
+        do {
+          WebSockets.putOfNode(buffer, WebSockets.BINARY, next.next());
+        } while (buffer.remaining() >= TURN_BYTES && !next.isDone());
+      } finally {
+        endTurn(next);
       }
     }
     buffer.flip();
   }
 
-  private synchronized Parcel poll() {
-    return waiting.poll();
+  private synchronized Parcel beginTurn() {
+    current = waiting.isEmpty() ? null : waiting.first();
+    return current;
   }
 
-  /** The later parcels of a subscription stay behind this one, since they have the same id. */
-  private synchronized boolean putBack(Parcel parcel) {
-    if (isClosed) {
-      return false;
+  private synchronized void endTurn(Parcel parcel) {
+    current = null;
+    if (!isClosed) {
+      waiting.endTurn(parcel);
     }
-    List<Parcel> ofSameCall = new ArrayList<>(List.of(parcel));
-    if (parcel.last instanceof Frame.Note) {
-      waiting.removeIf(it -> it.last.id() == parcel.last.id() && ofSameCall.add(it));
+    if (isClosed || parcel.isDone()) {
+      ending.add(parcel);
     }
-    return waiting.addAll(ofSameCall);
   }
 
   private void end(Parcel parcel) {
     count(-parcel.chars);
-    parcel.atEnd.run();
+    parcel.ending.run(parcel.isDone());
   }
 
   private synchronized void count(long more) {
@@ -255,11 +240,12 @@ final class OutgoingFrames {
 
   /** Drops what is not written. */
   void close() {
+    List<Parcel> dropped;
     synchronized (this) {
       isClosed = true;
+      dropped = waiting.removeAll();
+      dropped.remove(current); // its writer ends it
     }
-    for (Parcel next = poll(); next != null; next = poll()) {
-      end(next);
-    }
+    dropped.forEach(this::end);
   }
 }

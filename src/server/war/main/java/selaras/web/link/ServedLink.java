@@ -22,6 +22,7 @@ import selaras.link.Frame;
 import selaras.link.FrameCodec;
 import selaras.link.WebSocketReader;
 import selaras.link.WebSockets;
+import selaras.queue.dispatch.ByteWindow;
 import selaras.web.http.Attachments;
 import selaras.web.http.Call;
 import selaras.web.http.UnderOverload.Priority;
@@ -55,6 +56,7 @@ final class ServedLink {
   private final CallServer server;
   private final OpenLinks links;
   private final Map<Integer, OpenCall> calls = new ConcurrentHashMap<>();
+  private final ByteWindow window = new ByteWindow();
   private final Semaphore unwritten = new Semaphore(MAX_CALLS);
   private final Semaphore passedOn = new Semaphore(MAX_PASSED_ON);
   private final Semaphore executing = new Semaphore(MAX_EXECUTING);
@@ -91,7 +93,7 @@ final class ServedLink {
 
   /** Starts the link, and returns its end. */
   CompletableFuture<Void> start(Frame.Welcome welcome) {
-    outbox.add(List.of(), welcome, () -> {});
+    outbox.add(List.of(), welcome, outbox.route(welcome.id(), 0, false), () -> {});
     links.threads.execute(this::read);
     return ended;
   }
@@ -195,7 +197,7 @@ final class ServedLink {
   }
 
   private void received(Frame.Ask ask) throws ProtocolException {
-    OpenCall call = new OpenCall(new CallNotes(ask.id(), outbox));
+    OpenCall call = new OpenCall(new CallNotes(ask, outbox), window);
     if (!unwritten.tryAcquire() || calls.putIfAbsent(ask.id(), call) != null) {
       throw new ProtocolException("it has over " + MAX_CALLS + " open calls, or two with one id");
     }
@@ -270,7 +272,9 @@ final class ServedLink {
                       && call.priority() == Priority.READ_ONLY
                   ? Frame.Reply.declined(ask.id())
                   : reply,
+              outbox.route(ask.id(), 0, ask.interleaves()),
               () -> {
+                open.answered();
                 unwritten.release();
                 atEnd.run();
               });

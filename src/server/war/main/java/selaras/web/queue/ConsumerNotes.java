@@ -9,11 +9,11 @@ import selaras.access.rules.Right;
 import selaras.queue.Consume;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.dispatch.PooledQueue;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.pool.PoolDescription;
 import selaras.queue.pool.PoolDescription.Member;
 import selaras.queue.pool.PoolDirectory;
-import selaras.queue.subscription.PooledQueue;
 import selaras.temporary.TemporaryName;
 import selaras.web.http.Call;
 

@@ -4,13 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import selaras.link.PushedMessage;
 import selaras.queue.QueueCatalog;
+import selaras.queue.dispatch.GrantResult;
+import selaras.queue.dispatch.GrantResult.Consumed;
+import selaras.queue.dispatch.GrantResult.OfQueue;
+import selaras.queue.dispatch.GrantResult.Refused;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.StandbyException;
-import selaras.queue.subscription.GrantResult;
-import selaras.queue.subscription.GrantResult.Consumed;
-import selaras.queue.subscription.GrantResult.OfQueue;
-import selaras.queue.subscription.GrantResult.Refused;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
 import selaras.web.http.ProblemMapper;
 import selaras.web.http.WholeResponse;
 
@@ -38,6 +39,7 @@ record GrantAnswers(QueueCatalog catalog, ConsumerHeartbeats heartbeats, boolean
         .with("pool", result.pool())
         .with("number", result.number())
         .with("waited_ms", result.waited().toMillis())
+        .withPositive("next_lease", result.nextLease())
         .with("responses", result.responses().stream().map(this::of).toList());
   }
 
@@ -50,12 +52,13 @@ record GrantAnswers(QueueCatalog catalog, ConsumerHeartbeats heartbeats, boolean
     try {
       return switch (response) {
         case Consumed it -> {
-          var all = QueueAnswers.deliveries(it.outcome());
+          var all = it.deliveries();
           yield ok(
               answer,
               QueueAnswers.delivered(queue, it.command(), all, arePushed, heartbeats)
                   .with("defined", all.isEmpty() ? catalog.lastKnown(queue).isPresent() : null));
         }
+        case GrantResult.OverLimit it -> refused(answer, Problem.tooMany(it.limit()));
         case Refused it ->
             it.why() instanceof StandbyException standby
                 ? ok(answer, QueueAnswers.standby(queue, it.command(), standby))

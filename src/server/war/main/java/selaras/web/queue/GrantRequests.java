@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import selaras.access.rules.NameKind;
 import selaras.access.rules.Right;
 import selaras.credit.CreditShares;
@@ -15,11 +14,12 @@ import selaras.queue.Consume;
 import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.dispatch.CreditGrant;
+import selaras.queue.dispatch.CreditGrant.Certainty;
+import selaras.queue.dispatch.PooledQueue;
 import selaras.queue.policy.ConsumerName;
-import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
 import selaras.queue.subscription.OpenSubscriptions;
-import selaras.queue.subscription.PooledQueue;
 import selaras.store.UpgradeGate;
 import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
@@ -30,10 +30,13 @@ import selaras.web.http.Problem;
 @Singleton
 class GrantRequests {
   static final String GRANTS =
-      "credit(pool number poll_id max wait_ms limits concurrency queues(queue priority weight"
+      "credit(pool number poll_id max standing wait_ms limits concurrency queues(queue priority weight"
           + " visibility_ms selector consumer takeover follow_groups behind))";
 
   private static final int MAX_ENTRIES = CreditSubscription.MAX_QUEUES;
+
+  /** On a link, a grant that waits less is a caller's timeout, and not a worker's. */
+  private static final Duration MIN_TRUSTING_WAIT = Duration.ofSeconds(2);
 
   @Inject private QueueRequests requests;
   @Inject private QueueLimits limits;
@@ -83,14 +86,28 @@ class GrantRequests {
 
   /** The maximum and the wait are cut to this node's limits, which the client cannot know. */
   private CreditGrant grant(Body grant) {
-    int most = grant.call().attachments().isPresent() ? consumerLimits.creditMax() : 0;
-    long wait = grant.optionalNumber("wait_ms", 0, Long.MAX_VALUE).orElse(0);
+    Call call = grant.call();
+    long millis = grant.optionalNumber("wait_ms", 0, Long.MAX_VALUE).orElse(0);
+    Duration wait = Duration.ofMillis(Math.min(millis, consumerLimits.waitMax().toMillis()));
+    // over HTTP, each call repeats all grants with a short wait, and must not look at every queue
+    boolean trusts = call.connection().notes().isEmpty() || wait.compareTo(MIN_TRUSTING_WAIT) >= 0;
+    // a 0.10 node could not withdraw its later leases
+    boolean isStanding =
+        grant.flag("standing")
+            && call.attachments().isPresent()
+            && upgrade.wasOpen(UpgradeLevel.RELEASE_0_11);
+    int most =
+        Math.max(
+            call.attachments().isPresent() ? consumerLimits.creditMax() : 0, limits.batchMax());
+    int max = grant.count("max", 1, Integer.MAX_VALUE);
     return new CreditGrant(
         pool(grant),
         number(grant),
         grant.name("poll_id"),
-        Math.min(grant.count("max", 1, Integer.MAX_VALUE), Math.max(most, limits.batchMax())),
-        Duration.ofMillis(Math.min(wait, consumerLimits.waitMax().toMillis())),
+        isStanding ? max : Math.min(max, most),
+        isStanding,
+        wait,
+        (trusts ? Certainty.TRUSTING : Certainty.VERIFYING).unlessHurried(wait),
         grant.counts("limits", MAX_ENTRIES),
         grant.has("queues") ? Optional.of(queues(grant)) : Optional.empty());
   }
@@ -117,25 +134,29 @@ class GrantRequests {
     int weight = entry.count("weight", 1, CreditShares.MAX_WEIGHT);
     try {
       String valid = entry.name("queue");
-      Consume terms = requests.subscribed(entry);
-      var queue = new PooledQueue(name, priority, weight, checked(entry.call(), valid, terms));
+      Consume terms = requests.subscribed(entry).waiting();
+      var queue =
+          PooledQueue.checked(name, priority, weight, terms, check(entry.call(), valid, terms));
       terms.caller().consumer().ifPresent(it -> named.put(queue, it.name()));
       return queue;
     } catch (Problem invalid) {
-      Supplier<Consume> refusal =
+      Consume unused = new Consume(1, Optional.empty(), false, Optional.empty());
+      return PooledQueue.checked(
+          name,
+          priority,
+          weight,
+          unused,
           () -> {
             throw invalid;
-          };
-      return new PooledQueue(name, priority, weight, refusal);
+          });
     }
   }
 
-  private Supplier<Consume> checked(Call call, String queue, Consume terms) {
+  private Runnable check(Call call, String queue, Consume terms) {
     Identity caller = consumers.caller(call, "poll", "");
     return () -> {
       call.rights().require(Right.CONSUME, NameKind.QUEUE, queue);
       consumers.note(call.unlessForeign(queue), caller, terms);
-      return terms;
     };
   }
 }

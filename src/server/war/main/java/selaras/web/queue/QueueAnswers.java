@@ -17,7 +17,6 @@ import selaras.queue.ProduceOutcome.QueueFull;
 import selaras.queue.ProduceOutcome.StaleFence;
 import selaras.queue.ProduceOutcome.TooLarge;
 import selaras.queue.TraceContext;
-import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.StandbyException;
@@ -87,15 +86,6 @@ final class QueueAnswers {
 
   private static IllegalArgumentException unexpected(ProduceOutcome outcome) {
     return new IllegalArgumentException("no refusal of the queue: " + outcome);
-  }
-
-  /** Returns the messages of a long poll, or throws the problem for a refusal. */
-  static List<Delivery> deliveries(ConsumeOutcome outcome) {
-    return switch (outcome) {
-      case ConsumeOutcome.Delivered it -> it.deliveries();
-      case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
-      case ConsumeOutcome.NodeStops it -> throw Problem.nodeStops();
-    };
   }
 
   /**

@@ -302,6 +302,7 @@ class QueueRequests {
             : List.of();
     return new Consume.Withdrawal(
         body.name("poll_id"),
+        (int) body.optionalNumber("from_lease", 0, Consume.Dispatch.MAX_CALLS).orElse(0),
         except.stream().map(QueueRequests::messageOf).toList(),
         body.call().owner(),
         consumer(body, body.flag("takeover"), false));

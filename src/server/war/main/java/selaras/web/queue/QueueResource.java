@@ -35,7 +35,7 @@ import selaras.queue.LeaseOutcome;
 import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
-import selaras.queue.consumer.LongPolls;
+import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.policy.ConsumerHeartbeats;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.ResultLimitLoweredException;
@@ -44,7 +44,6 @@ import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.FastPath;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.LargeResponses;
 import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 import selaras.web.http.RequiresRight;
@@ -62,8 +61,8 @@ public class QueueResource {
   private static final String REFUSED = "none";
 
   @Inject private WorkQueue queues;
-  @Inject private LongPolls longPolls;
-  @Inject private LargeResponses largeResponses;
+  @Inject private Dispatcher dispatcher;
+  @Inject private ConsumeCalls consumeCalls;
   @Inject private QueueRequests requests;
   @Inject private Sending sending;
   @Inject private Piggyback piggyback;
@@ -99,7 +98,7 @@ public class QueueResource {
     return piggyback.carry(
         () -> {
           CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
-          longPolls.messagesComing(queue);
+          dispatcher.messagesComing(queue, command.messages().size());
           return stored;
         });
   }
@@ -129,19 +128,8 @@ public class QueueResource {
     String queue = call.unlessForeign(call.name());
     Duration wait = requests.wait(call.query());
     Consume command = consumers.noted(queue, consumers.caller(call, "poll", ""), asked);
-    CompletableFuture<List<Delivery>> deliveries =
-        wait.isZero()
-            ? queues.consume(queue, command)
-            : call.waitFor(
-                    longPolls.consume(
-                        queue,
-                        command,
-                        wait,
-                        call.connection()::isConnected,
-                        call.connection().endOfWait()))
-                .thenApply(QueueAnswers::deliveries);
-    return largeResponses
-        .ofMessages(deliveries, Delivery::chars)
+    return consumeCalls
+        .consume(call, queue, command, wait, Problem::nodeStops)
         .thenApply(all -> delivered(call, queue, command, all))
         .exceptionallyCompose(
             failure ->
@@ -325,7 +313,7 @@ public class QueueResource {
   @Reads(
       body =
           "receipt receipts delay_ms dead error stack_trace worker untried excused"
-              + " poll_id except consumer takeover request_id")
+              + " poll_id from_lease except consumer takeover request_id")
   public CompletionStage<JsonAnswer> nack(Body body) {
     String queue = body.call().name();
     if (body.has("receipt") || body.has("receipts") || !body.has("poll_id")) {

@@ -109,7 +109,7 @@ public class QueueSubscriptionsResource {
     } catch (StoreUnavailableException e) {
       LOG.log(Level.DEBUG, "a subscriber waits", e);
       Thread.sleep(RETRY_PAUSE);
-      return new ConsumeOutcome.Delivered(List.of());
+      return ConsumeOutcome.Delivered.NOTHING;
     }
   }
 

@@ -7,7 +7,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -17,12 +16,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import selaras.access.Role;
 import selaras.async.CallBatch;
 import selaras.queue.QueueCatalog;
+import selaras.queue.dispatch.ByteWindow;
+import selaras.queue.dispatch.CreditGrant;
+import selaras.queue.dispatch.Dispatcher;
+import selaras.queue.dispatch.GrantResult;
 import selaras.queue.policy.ConsumerHeartbeats;
-import selaras.queue.subscription.CreditGrant;
 import selaras.queue.subscription.CreditSubscription;
-import selaras.queue.subscription.GrantResult;
 import selaras.queue.subscription.OpenSubscriptions;
-import selaras.queue.subscription.ResultReceiver;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.ChecksRights;
@@ -42,7 +42,11 @@ import selaras.web.http.RequiresRole;
 public class ReceiveResource {
   private static final String HEARTBEAT = "{}";
 
+  /** Each pool has a lane of its own, and their numbers are positive. */
+  private static final int HEARTBEAT_LANE = 0;
+
   @Inject private OpenSubscriptions subscriptions;
+  @Inject private Dispatcher dispatcher;
   @Inject private GrantRequests grants;
   @Inject private QueueCatalog catalog;
   @Inject private ConsumerHeartbeats heartbeats;
@@ -66,12 +70,12 @@ public class ReceiveResource {
     if (credit.isEmpty()) {
       throw Problem.badMember("credit", "is required, unless the call comes over a link");
     }
-    Collected collected = new Collected();
+    Collected collected = new Collected(call.connection().window());
     Queue<GrantResult> results = collected.results;
     CreditSubscription subscription = subscriptions.open(call.owner(), Optional.empty(), collected);
     CompletableFuture<List<GrantResult>> outcome = new CompletableFuture<>();
     CompletableFuture<List<GrantResult>> allowed = call.waitFor(outcome);
-    outcome.whenComplete((any, failure) -> subscription.close());
+    outcome.whenComplete((any, failure) -> subscription.abandon());
     subscription
         .ended()
         .thenRun(
@@ -83,7 +87,7 @@ public class ReceiveResource {
               if (results.isEmpty()) {
                 outcome.completeExceptionally(Problem.nodeStops());
               } else if (!outcome.complete(List.copyOf(results))) {
-                results.forEach(subscriptions::returnToQueues);
+                results.forEach(dispatcher::handBack);
               }
             });
     CallBatch.include(
@@ -91,8 +95,14 @@ public class ReceiveResource {
           orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
           collected.hasResult.thenRun(subscription::close);
         });
-    return largeResponses
-        .ofMessages(allowed, all -> all.stream().mapToLong(GrantResult::chars).sum())
+    return allowed
+        .thenCompose(
+            all ->
+                largeResponses.ofMessages(
+                    call,
+                    all,
+                    all.stream().mapToLong(GrantResult::chars).sum(),
+                    () -> all.forEach(it -> it.reservation().release())))
         .thenApply(new GrantAnswers(catalog, heartbeats, false)::of);
   }
 
@@ -103,7 +113,7 @@ public class ReceiveResource {
     CreditSubscription subscription =
         subscriptions.open(call.owner(), id, new Noted(call, notes, answers, outcome));
     CompletableFuture<JsonAnswer> allowed = call.waitFor(outcome);
-    outcome.whenComplete((any, failure) -> subscription.close());
+    outcome.whenComplete((any, failure) -> subscription.abandon());
     subscription.ended().thenRun(() -> outcome.complete(answers.of(List.of())));
     subscription.expectHeartbeats();
     orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
@@ -115,7 +125,7 @@ public class ReceiveResource {
   private void take(Call call, String json, CreditSubscription subscription, Notes notes) {
     subscription.heard();
     if (json.equals(HEARTBEAT)) {
-      notes.send(List.of(), HEARTBEAT);
+      notes.send(HEARTBEAT_LANE, List.of(), HEARTBEAT, any -> {});
       return;
     }
     Body note = call.note(json);
@@ -128,9 +138,14 @@ public class ReceiveResource {
   }
 
   /** The results of an HTTP call. */
-  private static final class Collected implements ResultReceiver {
+  private static final class Collected implements CreditSubscription.Client {
     final Queue<GrantResult> results = new ConcurrentLinkedQueue<>();
     final CompletableFuture<Void> hasResult = new CompletableFuture<>();
+    private final ByteWindow window;
+
+    Collected(ByteWindow window) {
+      this.window = window;
+    }
 
     @Override
     public void accept(GrantResult result) {
@@ -138,15 +153,20 @@ public class ReceiveResource {
       hasResult.complete(null);
     }
 
-    /** Each call repeats all grants with a short wait, and must not look at every queue. */
+    /** The connection is asked once, for all results. */
     @Override
-    public Duration minTrustingWait() {
-      return Duration.ofMillis(50);
+    public boolean isConnected() {
+      return true;
+    }
+
+    @Override
+    public ByteWindow window() {
+      return window;
     }
   }
 
   /** Sends results as notes, for as long as the call is open. */
-  private final class Noted implements ResultReceiver {
+  private final class Noted implements CreditSubscription.Client {
     private final Call call;
     private final Notes notes;
     private final GrantAnswers answers;
@@ -161,17 +181,35 @@ public class ReceiveResource {
 
     @Override
     public void accept(GrantResult result) {
-      if (outcome.isDone()) {
-        subscriptions.returnToQueues(result);
+      try {
+        if (isConnected()) {
+          var pushed = call.attachments().map(it -> it.readable(GrantAnswers.pushed(result)));
+          String json = answers.of(List.of(result)).text();
+          notes.send(result.pool(), pushed.orElse(List.of()), json, sent -> end(result, sent));
+          return;
+        }
+      } catch (RuntimeException e) {
+        outcome.completeExceptionally(e);
+      }
+      dispatcher.handBack(result);
+    }
+
+    private void end(GrantResult result, boolean mayHaveArrived) {
+      if (mayHaveArrived) {
+        result.reservation().release();
       } else {
-        var pushed = call.attachments().map(it -> it.readable(GrantAnswers.pushed(result)));
-        notes.send(pushed.orElse(List.of()), answers.of(List.of(result)).text());
+        dispatcher.handBack(result);
       }
     }
 
     @Override
-    public boolean isBackedUp() {
-      return notes.isBackedUp();
+    public boolean isConnected() {
+      return !outcome.isDone();
+    }
+
+    @Override
+    public ByteWindow window() {
+      return call.connection().window();
     }
   }
 

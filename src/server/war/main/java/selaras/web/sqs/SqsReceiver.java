@@ -15,14 +15,10 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.QueueCatalog;
 import selaras.queue.QueueLimits;
-import selaras.queue.WorkQueue;
-import selaras.queue.consumer.ConsumeOutcome;
-import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
-import selaras.web.http.LargeResponses;
-import selaras.web.http.Problem;
+import selaras.web.queue.ConsumeCalls;
 import selaras.web.queue.ConsumerNotes;
 
 /** The action that receives messages. Thread-safe. */
@@ -40,9 +36,7 @@ public class SqsReceiver {
   private static final int BACK_AFTER = 3;
 
   @Inject private QueueCatalog catalog;
-  @Inject private WorkQueue queues;
-  @Inject private LongPolls longPolls;
-  @Inject private LargeResponses largeResponses;
+  @Inject private ConsumeCalls consumeCalls;
   @Inject private SqsMoves moves;
   @Inject private QueueLimits limits;
   @Inject private ConsumerNotes consumers;
@@ -65,12 +59,13 @@ public class SqsReceiver {
     Duration wait = waitTime(queue, request);
     Consume command = consumers.noted(queue.name(), consumer, asked);
     SqsDeliveries format = new SqsDeliveries(queue, request, () -> moves.sourcesOf(queue.name()));
-    CompletableFuture<List<Delivery>> deliveries =
-        wait.isZero()
-            ? queues.consume(queue.name(), command)
-            : waitFor(queue.name(), command, wait, request.call());
-    return largeResponses
-        .ofMessages(deliveries, Delivery::chars)
+    return consumeCalls
+        .consume(
+            request.call(),
+            queue.name(),
+            command,
+            wait,
+            () -> SqsException.unavailable("This node is stopping; try another one."))
         .thenCompose(
             all ->
                 all.isEmpty()
@@ -133,20 +128,6 @@ public class SqsReceiver {
     // a lease has to last, since without one the message would be removed
     return Optional.of(
         seconds.getAsInt() == 0 ? Duration.ofMillis(1) : Duration.ofSeconds(seconds.getAsInt()));
-  }
-
-  private CompletableFuture<List<Delivery>> waitFor(
-      String queue, Consume command, Duration wait, Call call) {
-    CompletableFuture<ConsumeOutcome> outcome =
-        call.waitFor(longPolls.consume(queue, command, wait, call.connection()::isConnected));
-    return outcome.thenApply(
-        end ->
-            switch (end) {
-              case ConsumeOutcome.Delivered it -> it.deliveries();
-              case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
-              case ConsumeOutcome.NodeStops it ->
-                  throw SqsException.unavailable("This node is stopping; try another one.");
-            });
   }
 
   private static JsonAnswer result(List<Delivery> deliveries, SqsDeliveries format) {

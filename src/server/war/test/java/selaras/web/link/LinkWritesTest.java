@@ -56,7 +56,7 @@ final class LinkWritesTest {
 
   private void reply() {
     sent.add(new Frame.Reply(sent.size(), 200, "", false, "x".repeat(7_001)));
-    outbox.add(List.of(), sent.getLast(), () -> {});
+    outbox.add(List.of(), sent.getLast(), outbox.route(sent.getLast().id(), 0, false), () -> {});
   }
 
   private List<Frame> received() throws IOException {

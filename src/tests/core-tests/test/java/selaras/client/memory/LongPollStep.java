@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
 import selaras.async.Futures;
 import selaras.client.memory.ConsumerSteps.Settle;
@@ -25,9 +26,11 @@ import selaras.queue.Produce;
 import selaras.queue.ProduceOutcome;
 import selaras.queue.WorkQueue;
 import selaras.queue.consumer.ConsumeOutcome;
-import selaras.queue.consumer.ConsumerLimits;
 import selaras.queue.consumer.LongPolls;
-import selaras.queue.consumer.ReadyNotifications;
+import selaras.queue.dispatch.ByteWindow;
+import selaras.queue.dispatch.DispatchLimits;
+import selaras.queue.dispatch.Dispatcher;
+import selaras.queue.dispatch.ReadyNotifications;
 
 /**
  * A consumer waits, and its wait ends while a poll takes the first of two messages for it. The
@@ -50,9 +53,10 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
   public void run(Trial trial) {
     trial.catchUp();
     HeldCalls calls = new HeldCalls(trial, queue);
-    var limits = new ConsumerLimits(LONG, 10, 10, LONG, 10, 10);
-    try (var polls = new LongPolls(calls, calls, limits, 10, PrincipalShare.WHOLE, calls)) {
-      List<String> received = receive(trial, calls, polls);
+    Capacity waiters = Capacity.ofNode("waiters", 10, PrincipalShare.WHOLE);
+    var limits = new DispatchLimits(waiters, waiters, LONG, 10, 1 << 20, 1 << 20);
+    try (var dispatcher = new Dispatcher(calls, calls, limits, calls)) {
+      List<String> received = receive(trial, calls, dispatcher);
       assertThat(received)
           .as("the order in which one consumer gets its messages")
           .doesNotContain(second.body());
@@ -60,19 +64,18 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
   }
 
   /** Returns the first message that the consumer gets after the poll has taken {@code first}. */
-  private List<String> receive(Trial trial, HeldCalls calls, LongPolls polls) {
+  private List<String> receive(Trial trial, HeldCalls calls, Dispatcher dispatcher) {
     var isConnected = new AtomicBoolean(true);
     var endOfWait = new CompletableFuture<Void>();
     Consume command = new Consume(1, Optional.empty(), false, Optional.empty());
     Duration wait = ending == Ending.TIME_OUT ? Duration.ofMillis(1) : LONG;
-    CompletableFuture<ConsumeOutcome> outcome =
-        polls.consume(trial.name(queue), command, wait, isConnected::get, endOfWait);
-    List<Delivery> early = Receive.one(queue).deliveries(trial);
-    calls.nextConsume().complete(early);
-    if (!early.isEmpty()) {
-      assertThat(outcome).isCompletedWithValue(new ConsumeOutcome.Delivered(early));
+    if (!Receive.one(queue).deliveries(trial).isEmpty()) {
       return List.of();
     }
+    var polls = new LongPolls(dispatcher, calls);
+    var connection = new LongPolls.Connection(isConnected::get, endOfWait, new ByteWindow());
+    CompletableFuture<ConsumeOutcome> outcome =
+        polls.consume(trial.name(queue), command, wait, connection);
     CompletableFuture<List<Delivery>> poll = calls.nextConsume();
     new ProducerSteps.Send(queue, List.of(first, second)).run(trial);
     List<Delivery> taken = Receive.one(queue).deliveries(trial);
@@ -83,17 +86,20 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
     switch (ending) {
       case TIME_OUT -> {}
       case ENDED_BY_CLIENT -> endOfWait.complete(null);
-      case NODE_STOPS -> Thread.startVirtualThread(polls::close);
+      case NODE_STOPS -> Thread.startVirtualThread(dispatcher::close);
       case HANG_UP -> {
         isConnected.set(false);
-        outcome = polls.consume(trial.name(queue), command, LONG, () -> true);
+        outcome =
+            polls.consume(trial.name(queue), command, LONG, new LongPolls.Connection(() -> true));
       }
     }
     calls.runCallbacksFor(DELAY_MILLIS);
     List<Delivery> received = outcome.isDone() ? Receive.one(queue).deliveries(trial) : null;
     poll.complete(taken);
-    calls.answerUntil(outcome, polls);
-    if (received == null) {
+    calls.answerUntil(outcome);
+    if (calls.hasReturnedFirst) {
+      return List.of(); // the queue has chosen among both, and may let keys take turns
+    } else if (received == null) {
       received =
           outcome.getNow(null) instanceof ConsumeOutcome.Delivered it ? it.deliveries() : List.of();
     }
@@ -108,6 +114,11 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
         new LinkedBlockingQueue<>();
     private final BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>();
     private final BlockingQueue<Runnable> returns = new LinkedBlockingQueue<>();
+
+    private boolean hasReturned;
+
+    /** Whether the latest poll began after a message had been handed back. */
+    boolean hasReturnedFirst;
 
     HeldCalls(Trial trial, int queue) {
       this.trial = trial;
@@ -125,7 +136,7 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
     }
 
     /** Answers polls before returns, until the consumer has its outcome or the queue is empty. */
-    void answerUntil(CompletableFuture<?> outcome, LongPolls polls) {
+    void answerUntil(CompletableFuture<?> outcome) {
       long end = System.nanoTime() + LONG.toNanos();
       boolean isEmpty = false;
       for (runCallbacksFor(0);
@@ -138,8 +149,8 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
           isEmpty = taken.isEmpty();
           poll.complete(taken);
         } else if (!returns.isEmpty()) {
+          hasReturned = true;
           returns.remove().run();
-          polls.messagesReady(trial.name(queue), "");
         }
       }
     }
@@ -156,6 +167,7 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
     @Override
     public CompletableFuture<List<Delivery>> consume(String name, Consume command) {
       var answer = new CompletableFuture<List<Delivery>>();
+      hasReturnedFirst = hasReturned;
       consumes.add(answer);
       return answer;
     }

@@ -24,31 +24,33 @@ import redis.clients.jedis.RedisClient;
 import selaras.access.Owner;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
+import selaras.queue.NewMessage;
 import selaras.queue.ProduceOutcome.Produced;
 import selaras.queue.consumer.ConsumeOutcome;
-import selaras.queue.subscription.CreditGrant;
+import selaras.queue.dispatch.ByteWindow;
+import selaras.queue.dispatch.CreditGrant;
+import selaras.queue.dispatch.CreditGrant.Certainty;
+import selaras.queue.dispatch.GrantResult;
+import selaras.queue.dispatch.PooledQueue;
 import selaras.queue.subscription.CreditSubscription;
-import selaras.queue.subscription.GrantResult;
 import selaras.queue.subscription.OpenSubscriptions;
-import selaras.queue.subscription.PooledQueue;
-import selaras.queue.subscription.ResultReceiver;
-import selaras.testing.Eventually;
 import selaras.testing.neighbour.RealRedis;
 
 /** Subscriptions on a node without regular polls, so that only notifications wake them. */
 class CreditSubscriptionIT {
-  private static final Consume TERMS = WaitingNode.command(1, Optional.empty());
+  private static final Consume TERMS = WaitingNode.command(1, Optional.empty()).waiting();
   private static RealRedis redis;
 
   private final WaitingNode node = new WaitingNode(redis.uri(), LONG, 100).listening();
-  private final OpenSubscriptions subscriptions = new OpenSubscriptions(node.longPolls);
+  private final OpenSubscriptions subscriptions = new OpenSubscriptions(node.dispatcher);
   private final String prefix = UUID.randomUUID() + "-";
 
-  private final class Client implements ResultReceiver {
+  private final class Client implements CreditSubscription.Client {
     final BlockingQueue<GrantResult> results = new LinkedBlockingQueue<>();
     final CreditSubscription subscription =
         subscriptions.open(Owner.NOBODY, Optional.empty(), this);
-    volatile boolean isBackedUp;
+    final ByteWindow window = new ByteWindow();
+    boolean isStanding;
     Optional<List<PooledQueue>> queues;
     CreditGrant latest;
 
@@ -58,7 +60,10 @@ class CreditSubscriptionIT {
 
     Client grant(int max, Duration wait, Map<String, Integer> limits) {
       long number = latest == null ? 1 : latest.number() + 1;
-      latest = new CreditGrant(1, number, "" + UUID.randomUUID(), max, wait, limits, queues);
+      Certainty certainty = Certainty.TRUSTING.unlessHurried(wait);
+      latest =
+          new CreditGrant(
+              1, number, "" + UUID.randomUUID(), max, isStanding, wait, certainty, limits, queues);
       queues = Optional.empty();
       subscription.grant(latest);
       return this;
@@ -70,8 +75,27 @@ class CreditSubscriptionIT {
     }
 
     @Override
-    public boolean isBackedUp() {
-      return isBackedUp;
+    public boolean isConnected() {
+      return true;
+    }
+
+    @Override
+    public ByteWindow window() {
+      return window;
+    }
+
+    void raise(int total) {
+      subscription.grant(
+          new CreditGrant(
+              1,
+              latest.number(),
+              latest.pollId(),
+              total,
+              true,
+              LONG,
+              Certainty.TRUSTING,
+              Map.of(),
+              Optional.empty()));
     }
 
     Client grant(int max) {
@@ -81,6 +105,7 @@ class CreditSubscriptionIT {
     GrantResult result() throws InterruptedException {
       GrantResult next = results.poll(20, SECONDS);
       assertThat(next).as("a result").isNotNull();
+      next.reservation().release();
       return next;
     }
 
@@ -113,7 +138,7 @@ class CreditSubscriptionIT {
   }
 
   private PooledQueue queue(String name, int priority, int weight) {
-    return new PooledQueue(prefix + name, priority, weight, () -> TERMS);
+    return new PooledQueue(prefix + name, priority, weight, TERMS, () -> {}, false);
   }
 
   private PooledQueue queue(String name) {
@@ -124,10 +149,6 @@ class CreditSubscriptionIT {
     for (int i = 0; i < count; i++) {
       assertThat(node.redis.produce(prefix + queue, body)).isInstanceOf(Produced.class);
     }
-  }
-
-  private void awaitKnownEmpty(String queue) {
-    Eventually.holds("it is empty", () -> node.longPolls.isKnownEmpty(prefix + queue, TERMS));
   }
 
   @Test
@@ -155,8 +176,7 @@ class CreditSubscriptionIT {
     Client behind = new Client(queue("urgent")).grant(1);
     send("urgent", 2, "2");
     assertThat(behind.bodies()).containsExactly("2");
-    Eventually.holds(
-        "the second is announced", () -> node.longPolls.hasNews(prefix + "urgent", TERMS));
+    node.dispatcher.messagesReady(prefix + "urgent", ""); // its notification may be on its way
 
     assertThat(client.grant(1).bodies()).containsExactly("2");
     assertThat(client.grant(1).bodies()).containsExactly("1");
@@ -184,28 +204,31 @@ class CreditSubscriptionIT {
     send("open", 5, "2");
     RuntimeException forbidden = new IllegalStateException("forbidden");
     PooledQueue closed =
-        new PooledQueue(
+        PooledQueue.checked(
             prefix + "closed",
             9,
             1,
+            TERMS,
             () -> {
               throw forbidden;
             });
     Client client = new Client(closed, queue("limited", 5, 1), queue("open"));
 
-    GrantResult result = client.grant(3, LONG, Map.of(prefix + "limited", 1)).result();
+    GrantResult refusal = client.grant(3).result();
+    GrantResult result =
+        client.grant(3, LONG, Map.of(prefix + "closed", 0, prefix + "limited", 1)).result();
 
+    assertThat(refusal.responses())
+        .singleElement()
+        .matches(it -> it instanceof GrantResult.Refused refused && refused.why() == forbidden);
     assertThat(deliveries(result))
         .extracting(it -> it.message().body())
         .containsExactly("1", "2", "2");
-    assertThat(result.responses())
-        .contains(new GrantResult.Refused(prefix + "closed", null, forbidden));
   }
 
   @Test
   void subscriptionsAndLongPolls_takeTurnsInOneLine() throws Exception {
     Client first = new Client(queue("a")).grant(1);
-    awaitKnownEmpty("a");
     CompletableFuture<ConsumeOutcome> poll = node.await(prefix + "a");
     Client last = new Client(queue("a")).grant(1);
 
@@ -230,16 +253,78 @@ class CreditSubscriptionIT {
   }
 
   @Test
-  void clientThatReadsSlowly_getsNothingUntilItHasCaughtUp() throws Exception {
-    send("a", 1, "1");
-    Client slow = new Client(queue("a"));
-    slow.isBackedUp = true;
-    slow.grant(1);
-    assertThat(new Client(queue("a")).grant(1).bodies()).containsExactly("1");
+  void standingGrant_deliversUpToItsTotal_whichCanBeRaisedRepeatedly() throws Exception {
+    Client client = new Client(queue("a"));
+    client.isStanding = true;
+    client.grant(2);
+    for (String body : List.of("1", "2")) {
+      send("a", 1, body);
+      assertThat(client.bodies()).containsExactly(body);
+    }
+    send("a", 1, "3");
+    send("a", 1, "4");
 
-    send("a", 1, "2");
-    slow.isBackedUp = false;
-    assertThat(slow.bodies()).containsExactly("2");
+    client.raise(3);
+    client.raise(3);
+
+    assertThat(client.bodies()).containsExactly("3");
+    assertThat(new Client(queue("a")).grant(5).bodies()).containsExactly("4");
+  }
+
+  @Test
+  void withdrawalOfAStandingGrant_returnsOnlyTheLostResults_andEndsIt() throws Exception {
+    Client client = new Client(queue("a"));
+    client.isStanding = true;
+    client.grant(10);
+    List<GrantResult> results = new ArrayList<>();
+    for (String body : List.of("1", "2", "3")) {
+      send("a", 1, body);
+      results.add(client.result());
+    }
+
+    int from = results.getFirst().nextLease();
+    var lost =
+        new Consume.Withdrawal(
+            client.latest.pollId(), from, List.of(), Owner.NOBODY, Optional.empty());
+    assertThat(node.redis.work.withdraw(prefix + "a", lost).join()).isEqualTo(2);
+
+    GrantResult last = client.result();
+    assertThat(last.nextLease()).isZero();
+    assertThat(deliveries(last)).isEmpty();
+    List<Delivery> again = deliveries(new Client(queue("a")).grant(5).result());
+    assertThat(RedisQueues.bodies(again)).containsExactly("2", "3");
+    assertThat(again).allMatch(it -> it.deliveries() == 1);
+    assertThat(node.dispatcher.reservedBytes()).isZero();
+  }
+
+  @Test
+  void grantThatWasWithdrawnElsewhere_leasesNothing_andPassesItsTurn() throws Exception {
+    Client silent = new Client(queue("a")).grant(1);
+    Client successor = new Client(queue("a")).grant(1);
+    var withdrawal =
+        new Consume.Withdrawal(silent.latest.pollId(), List.of(), Owner.NOBODY, Optional.empty());
+    node.redis.work.withdraw(prefix + "a", withdrawal).join();
+
+    send("a", 1, "1");
+
+    assertThat(deliveries(successor.result())).extracting(Delivery::deliveries).containsExactly(1);
+    assertThat(silent.bodies()).isEmpty();
+  }
+
+  @Test
+  void delays_endWithoutASweepOrARegularPoll() throws Exception {
+    Client client = new Client(queue("a")).grant(1);
+    for (int millis : List.of(300, 100)) {
+      node.redis.produce(
+          prefix + "a",
+          new NewMessage(
+              "" + millis, Optional.empty(), Duration.ofMillis(millis), Optional.empty()));
+    }
+
+    List<String> bodies = new ArrayList<>(client.bodies());
+    bodies.addAll(client.grant(1).bodies());
+
+    assertThat(bodies).containsExactlyInAnyOrder("100", "300");
   }
 
   @Test
@@ -250,7 +335,8 @@ class CreditSubscriptionIT {
     for (int number = 2; number < 42; number++) {
       Client once = new Client(queue("a"), queue("b"));
       once.subscription.grant(
-          new CreditGrant(1, number, "p" + number, 1, LONG, Map.of(), once.queues));
+          new CreditGrant(
+              1, number, "p" + number, 1, false, LONG, Certainty.TRUSTING, Map.of(), once.queues));
       bodies.addAll(once.bodies());
       once.subscription.close();
     }
@@ -294,21 +380,6 @@ class CreditSubscriptionIT {
 
     assertThat(client.grant(1, Duration.ZERO, Map.of()).result().responses()).hasSize(1);
     assertThat(client.grant(1, Duration.ofMillis(100), Map.of()).bodies()).isEmpty();
-  }
-
-  @Test
-  void shortGrant_thatIsRepeatedBesideOthers_doesNotCallRedis() throws Exception {
-    new Client(queue("a")).grant(1);
-    Client client = new Client(queue("a"));
-
-    // Only a call to Redis sets this time. The first grants make one, until the node listens.
-    List<Duration> waited = new ArrayList<>();
-    while (waited.size() < 10 && !waited.contains(Duration.ZERO)) {
-      waited.add(client.grant(1, Duration.ofSeconds(1), Map.of()).result().waited());
-    }
-
-    assertThat(waited).endsWith(Duration.ZERO);
-    assertThat(client.grant(1, Duration.ZERO, Map.of()).result().waited()).isPositive();
   }
 
   @Test

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +33,7 @@ import selaras.queue.Ordering;
 import selaras.queue.Partition;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.ConsumeOutcome.NodeStops;
+import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Subscriber;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
@@ -122,7 +126,8 @@ class LongPollsIT {
   void consume_waiterIsGone_messageGoesToAnotherAsIfNeverDelivered() {
     CompletableFuture<ConsumeOutcome> hungUp = here.await(queue);
     CompletableFuture<ConsumeOutcome> unheard =
-        here.longPolls.consume(queue, command(1, Optional.empty()), LONG, () -> false);
+        here.longPolls.consume(
+            queue, command(1, Optional.empty()), LONG, new LongPolls.Connection(() -> false));
     awaitListeners(1);
     hungUp.cancel(false);
     there.redis.produce(queue, "1");
@@ -298,7 +303,7 @@ class LongPollsIT {
     assertThat(small.await(queue))
         .isCompletedWithValueMatching(
             it -> it instanceof ConsumeOutcome.OverLimit over && over.limit().limit() == 2);
-    small.longPolls.close();
+    small.dispatcher.close();
     assertThat(first).isCompletedWithValue(new NodeStops());
     assertThat(small.await(queue)).isCompletedWithValue(new NodeStops());
   }
@@ -315,13 +320,14 @@ class LongPollsIT {
   }
 
   @Test
-  void consume_twoThousandWaiters_eachServedOnceWithFewCalls() {
+  void consume_twoThousandWaiters_eachServedOnceWithFewCalls() throws InterruptedException {
     int count = 2_000;
     WaitingNode crowded = node(LONG, count).listening();
     long before = CommandCounts.scripts(redis);
-    List<CompletableFuture<ConsumeOutcome>> waiting = new ArrayList<>();
+    BlockingQueue<CompletableFuture<ConsumeOutcome>> served = new LinkedBlockingQueue<>();
     for (int i = 0; i < count; i++) {
-      waiting.add(crowded.await(queue));
+      CompletableFuture<ConsumeOutcome> outcome = crowded.await(queue);
+      outcome.thenRun(() -> served.add(outcome));
     }
     awaitListeners(1);
     assertThat(CommandCounts.scripts(redis) - before).as("looks for those who came").isLessThan(10);
@@ -331,7 +337,7 @@ class LongPollsIT {
         there.redis.produce(queue, "" + j);
       }
       for (int j = i; j < i + 40; j++) {
-        Delivery delivery = deliveries(waiting.get(j)).get(0);
+        Delivery delivery = deliveries(served.poll(10, TimeUnit.SECONDS)).get(0);
         seen.add(delivery.message().body());
         assertThat(delivery.deliveries()).isEqualTo(1);
         there.redis.ack(queue, delivery);

@@ -216,7 +216,7 @@ class OneScriptIT {
               Consume.Order.USUAL,
               Optional.empty(),
               Consume.Caller.of(Owner.NOBODY),
-              0);
+              Consume.Dispatch.NONE);
       return side -> side.queues.work.consume(side.name, command);
     };
   }

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
-import selaras.async.ResponseBacklog;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.DefineOutcome;
@@ -107,7 +106,6 @@ final class RedisQueues implements AutoCloseable {
             scripts,
             limits,
             new Fences(Duration.ofHours(1), store),
-            new ResponseBacklog(Long.MAX_VALUE),
             new MessageCountLimit(0, PrincipalShare.WHOLE));
     queue = new BlockingWorkQueue(work);
     admin = new RedisQueueAdmin(catalog, scripts, limits);

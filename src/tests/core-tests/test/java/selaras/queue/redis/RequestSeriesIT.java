@@ -191,10 +191,10 @@ class RequestSeriesIT {
     var second = node.await(QUEUE);
 
     queues.queue.consume(QUEUE, WaitingNode.command(1, id(0, 2)));
+    queues.produce(QUEUE, "1");
 
     assertThatThrownBy(() -> WaitingNode.deliveries(first))
         .hasCauseInstanceOf(RequestSupersededException.class);
-    queues.produce(QUEUE, "1");
     assertThat(WaitingNode.body(second)).isEqualTo("1");
   }
 }

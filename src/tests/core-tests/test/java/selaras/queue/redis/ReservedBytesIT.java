@@ -58,6 +58,10 @@ class ReservedBytesIT extends QueueOnOneNode {
     }
   }
 
+  private static Consume within(long bytes, Consume command) {
+    return command.dispatched(new Consume.Dispatch(bytes, 0, false));
+  }
+
   private List<Integer> sizes(Consume command) {
     return queues.queue.consume(orders, command).stream()
         .map(it -> it.message().body().length())
@@ -73,10 +77,10 @@ class ReservedBytesIT extends QueueOnOneNode {
   void firstMessageIsTooLarge_leasesNothing_andReportsEnough(Way way) {
     fill(way, 600, 10);
 
-    long needed = needs(way.command.within(300));
+    long needed = needs(within(300, way.command));
 
     assertThat(needed).isBetween(600L, 700L);
-    assertThat(sizes(way.command.within(needed))).containsExactly(600);
+    assertThat(sizes(within(needed, way.command))).containsExactly(600);
   }
 
   @ParameterizedTest
@@ -84,7 +88,7 @@ class ReservedBytesIT extends QueueOnOneNode {
   void laterMessageIsTooLarge_endsTheBatch_andIsNotOvertaken(Way way) {
     fill(way, 10, 600, 20);
 
-    List<Delivery> first = queues.queue.consume(orders, way.command.within(300));
+    List<Delivery> first = queues.queue.consume(orders, within(300, way.command));
 
     assertThat(first).singleElement().matches(it -> !it.isLast());
     assertThat(sizes(TEN)).containsExactly(600, 20);
@@ -100,7 +104,7 @@ class ReservedBytesIT extends QueueOnOneNode {
     List<Delivery> first = queues.queue.consume(orders, request);
     assertThat(first).hasSize(8);
 
-    assertThat(needs(request.within(700))).isGreaterThan(700);
-    assertThat(queues.queue.consume(orders, request.within(2_000))).isEqualTo(first);
+    assertThat(needs(within(700, request))).isGreaterThan(700);
+    assertThat(queues.queue.consume(orders, within(2_000, request))).isEqualTo(first);
   }
 }

@@ -90,7 +90,7 @@ class RoundTripCountsIT {
       new RedisTopics(
           queues.store, queues.work, copies, new TopicLimits(2, 5), PrincipalShare.WHOLE);
   private final RedisTopicLog log =
-      new RedisTopicLog(queues.store, copies, node.longPolls::messagesComing, piggyback);
+      new RedisTopicLog(queues.store, copies, node.dispatcher::messagesComing, piggyback);
   private final Forwarder forwarder =
       new Forwarder(TOPIC, log, CopyRule.Factory.BY_FILTER, nanos::get);
 
@@ -325,7 +325,7 @@ class RoundTripCountsIT {
     return carry(
         () -> {
           var stored = queues.work.produce(queue, command);
-          node.longPolls.messagesComing(queue);
+          node.dispatcher.messagesComing(queue, command.messages().size());
           return stored;
         });
   }

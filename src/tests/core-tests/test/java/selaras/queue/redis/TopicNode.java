@@ -9,7 +9,6 @@ import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.Futures;
-import selaras.async.ResponseBacklog;
 import selaras.memory.MemoryPolicy;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -62,7 +61,6 @@ public final class TopicNode implements AutoCloseable {
             scripts,
             RedisQueues.LIMITS,
             new Fences(Duration.ofHours(1), store),
-            new ResponseBacklog(Long.MAX_VALUE),
             unlimited);
     queues = new TopicQueues(store.scripts(), catalog, unlimited);
     topics = new RedisTopics(store, work, queues, new TopicLimits(2, 5), new PrincipalShare(50));

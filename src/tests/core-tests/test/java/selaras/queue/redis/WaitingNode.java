@@ -25,6 +25,7 @@ import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.Subscriber;
 import selaras.queue.consumer.redis.QueueNotifications;
+import selaras.queue.dispatch.Dispatcher;
 import selaras.store.redis.pubsub.SubscriptionSettings;
 
 /** The parts of a node for queues and waiting consumers, assembled as in the server. */
@@ -33,6 +34,7 @@ final class WaitingNode implements AutoCloseable {
   static final Duration LONG = Duration.ofSeconds(60);
 
   final RedisQueues redis;
+  final Dispatcher dispatcher;
   final LongPolls longPolls;
   final JobWaits jobWaits;
   private final Settlements settlements = new Settlements(System::nanoTime);
@@ -63,15 +65,16 @@ final class WaitingNode implements AutoCloseable {
             new SubscriptionSettings(
                 Duration.ofMillis(200), Duration.ofSeconds(1), Duration.ofMillis(100)),
             settlements);
-    longPolls =
-        new LongPolls(
-            faults.apply(redis.work),
+    WorkQueue work = faults.apply(redis.work);
+    var limits = new ConsumerLimits(LONG, waitersOfQueue, 10_000, poll, 10, 10);
+    dispatcher =
+        new Dispatcher(
+            work,
             messages,
-            new ConsumerLimits(LONG, waitersOfQueue, 10_000, poll, 10, 10),
-            RedisQueues.LIMITS.batchMax(),
-            PrincipalShare.WHOLE,
+            limits.ofDispatcher(RedisQueues.LIMITS, PrincipalShare.WHOLE, 32 << 20),
             answers);
-    longPolls.start();
+    dispatcher.start();
+    longPolls = new LongPolls(dispatcher, work);
     jobWaits =
         new JobWaits(
             new RedisJobs(
@@ -87,7 +90,7 @@ final class WaitingNode implements AutoCloseable {
 
   /** Starts the subscription to notifications. */
   WaitingNode listening() {
-    messages.start(longPolls);
+    messages.start(dispatcher);
     return this;
   }
 
@@ -96,7 +99,7 @@ final class WaitingNode implements AutoCloseable {
   }
 
   CompletableFuture<ConsumeOutcome> await(String queue, Consume command, Duration wait) {
-    return longPolls.consume(queue, command, wait, () -> true);
+    return longPolls.consume(queue, command, wait, new LongPolls.Connection(() -> true));
   }
 
   Subscriber subscribe(String queue, int credit) {
@@ -127,7 +130,7 @@ final class WaitingNode implements AutoCloseable {
 
   @Override
   public void close() {
-    longPolls.close();
+    dispatcher.close();
     jobWaits.close();
     messages.close();
     answers.shutdown();

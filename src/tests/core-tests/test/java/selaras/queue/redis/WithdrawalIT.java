@@ -1,6 +1,7 @@
 package selaras.queue.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.queue.LeaseOutcome.DONE;
 import static selaras.queue.LeaseOutcome.NOT_LATEST;
 
@@ -15,6 +16,7 @@ import selaras.queue.Delivery;
 import selaras.queue.MessageId;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
+import selaras.queue.PollWithdrawnException;
 import selaras.queue.Produce;
 import selaras.queue.QueueDefinition;
 import selaras.testing.Eventually;
@@ -72,12 +74,22 @@ class WithdrawalIT extends QueueOnOneNode {
 
   @Test
   void withdraw_byAnotherPrincipalOrOfAnUnknownQueue_returnsNothing() {
-    assertThat(withdraw("mine", ANN)).isZero();
+    assertThat(withdraw("earlier", ANN)).isZero();
     produce(1);
     poll("mine", 1, LONG);
 
     assertThat(withdraw("mine", new Owner("bob"))).isZero();
     assertThat(withdraw("mine", ANN)).isEqualTo(1);
+  }
+
+  @Test
+  void poll_thatArrivesAfterItsWithdrawal_leasesNothing() {
+    withdraw("late", ANN);
+    withdraw("other", new Owner("bob"));
+    produce(1);
+
+    assertThatThrownBy(() -> poll("late", 1, LONG)).isInstanceOf(PollWithdrawnException.class);
+    assertThat(poll("other", 1, LONG)).hasSize(1);
   }
 
   @Test

@@ -10,7 +10,6 @@ import selaras.access.Capacity;
 import selaras.access.PrincipalShare;
 import selaras.async.ElasticExecutor;
 import selaras.async.Futures;
-import selaras.async.ResponseBacklog;
 import selaras.cache.CacheSettings;
 import selaras.cache.CoherentCache;
 import selaras.cache.Partitions;
@@ -102,12 +101,7 @@ final class RedisBackedNode implements AutoCloseable {
             store, scripts, LIMITS, PrincipalShare.WHOLE, MemoryPolicy.unlimited());
     RedisWorkQueue work =
         new RedisWorkQueue(
-            catalog,
-            scripts,
-            LIMITS,
-            fences,
-            new ResponseBacklog(Long.MAX_VALUE),
-            new MessageCountLimit(0, PrincipalShare.WHOLE));
+            catalog, scripts, LIMITS, fences, new MessageCountLimit(0, PrincipalShare.WHOLE));
     queue = new BlockingWorkQueue(work);
     transactions =
         new RedisTransactions(

@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
-import selaras.queue.consumer.LongPolls;
-import selaras.queue.consumer.ReadyNotifications;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.dispatch.Dispatcher;
+import selaras.queue.dispatch.ReadyNotifications;
 import selaras.queue.redis.PartitionCalls;
 import selaras.queue.redis.PartitionKeys;
 import selaras.store.redis.RedisStore;
@@ -39,7 +39,7 @@ public final class QueueNotifications
 
   private final RedisSubscription subscription;
   private final Settlements settlements;
-  private volatile LongPolls polls;
+  private volatile Dispatcher dispatcher;
   private volatile Consumer<String> topicListener = topic -> {};
   private volatile Consumer<Partition> growthListener = partition -> {};
   private volatile Consumer<Partition> noticeListener = partition -> {};
@@ -68,9 +68,9 @@ public final class QueueNotifications
     return settlements.watcher();
   }
 
-  /** Starts the subscription for the long polls of this node. Must be called only once. */
-  public void start(LongPolls listener) {
-    polls = listener;
+  /** Starts the subscription for the dispatcher of this node. Must be called only once. */
+  public void start(Dispatcher listener) {
+    dispatcher = listener;
     subscription.start();
   }
 
@@ -128,9 +128,9 @@ public final class QueueNotifications
       String[] idAndTag = message.split(":", 2);
       jobListener.accept(partitionOf(idAndTag[1]).queue(), PartitionCalls.nameOf(idAndTag[0]));
     } else if (message.isEmpty() || message.startsWith("#")) {
-      polls.messagesReady(queueOf(channel), message.isEmpty() ? "" : message.substring(1));
+      dispatcher.messagesReady(queueOf(channel), message.isEmpty() ? "" : message.substring(1));
     } else {
-      polls.messagesReadyIn(queueOf(channel), Duration.ofMillis(Long.parseLong(message)));
+      dispatcher.messagesReadyIn(queueOf(channel), Duration.ofMillis(Long.parseLong(message)));
     }
   }
 

@@ -1,4 +1,4 @@
-package selaras.queue.consumer;
+package selaras.queue.dispatch;
 
 /**
  * Notifications for this node that messages of a queue may have become ready, whichever node has

@@ -1,4 +1,4 @@
-package selaras.queue.consumer;
+package selaras.queue.dispatch;
 
 import java.util.List;
 import selaras.queue.Delivery;

@@ -1,0 +1,10 @@
+package selaras.queue.dispatch;
+
+/** The heap that leased messages take until they are written. Thread-safe. */
+@FunctionalInterface
+public interface Reservation {
+  Reservation NONE = () -> {};
+
+  /** Lets other messages have these bytes. Does not block, and may be called more than once. */
+  void release();
+}
