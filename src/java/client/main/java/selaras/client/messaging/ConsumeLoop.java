@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -113,7 +114,7 @@ public final class ConsumeLoop {
     this.settings = settings;
     this.recipient = recipient;
     this.seat = source.seats.map(Supplier::get);
-    this.handovers = new OpenHandovers(settings, recipient, source.delayedTasks, this::wake);
+    this.handovers = new OpenHandovers(settings, recipient, source.delayedTasks, this);
     this.timeouts = new PollTimeouts(settings, source.beforeNext, source.lease);
   }
 
@@ -141,7 +142,10 @@ public final class ConsumeLoop {
       while (!stopped) {
         long seen = wakes.get();
         long cancelled = cancellations.get();
-        int room = recipient.room(handovers.size());
+        int room =
+            hasArrivals()
+                ? recipient.roomForArrivals(handovers.size())
+                : recipient.room(handovers.size());
         if (room > 0) {
           poll(room, cancelled);
           return;
@@ -178,9 +182,9 @@ public final class ConsumeLoop {
     Poll sent;
     try {
       Duration chosen = recipient.pollWait(wait);
-      sent =
-          new Poll(
-              source, timeouts, max, new Poll.Waits(chosen, recipient.grantWait(chosen)), poll);
+      var waits = new Poll.Waits(chosen, recipient.grantWait(chosen));
+      var onArrival = Optional.<Runnable>of(this::wake).filter(any -> recipient.letsCreditStand());
+      sent = new Poll(source, timeouts, new Poll.Wish(max, waits, onArrival), poll);
       sent.send(seat);
     } catch (RuntimeException | Error e) {
       recipient.polled(null, e); // it counts on a poll, and has no room before that has ended
@@ -200,6 +204,16 @@ public final class ConsumeLoop {
                 source.executor().execute(() -> endPoll(answer, failure));
               }
             });
+  }
+
+  /** Returns whether messages of a standing grant wait for the next poll. */
+  public boolean hasArrivals() {
+    return seat.isPresent() && seat.get().hasArrivals();
+  }
+
+  /** See {@link Seat#recall}. */
+  public void recallCredit(Executor later) {
+    seat.ifPresent(it -> it.recall(later));
   }
 
   /** Returns a way for an acknowledgement to carry the next poll, if there is one now. */
@@ -231,6 +245,9 @@ public final class ConsumeLoop {
 
   private void withdrawAndStepAfter(Duration pause) {
     Poll ended = poll;
+    if (ended.needsWithdrawal() || !pause.isZero()) {
+      recallCredit(Runnable::run);
+    }
     ended
         .withdrawIfNeeded()
         .thenRun(
@@ -405,8 +422,9 @@ public final class ConsumeLoop {
     stopped = true;
     stopping.complete(null);
     cancelPoll();
-    CompletableFuture<Void> ended = pollEnded;
-    ended.thenRun(() -> seat.ifPresent(Seat::leave));
+    CompletableFuture<Void> polled = pollEnded;
+    CompletableFuture<Void> ended =
+        polled.thenCompose(done -> seat.map(it -> it.leave().thenRun(() -> {})).orElse(polled));
     // a slow withdrawal must leave time to give up the turn, before the client may be closed
     CompletableFuture<Void> mayLeave = ended.copy();
     source.delayedTasks.after(LAST_POLL_TIMEOUT.dividedBy(2), () -> mayLeave.complete(null));
@@ -416,7 +434,7 @@ public final class ConsumeLoop {
     source.delayedTasks.after(
         LAST_POLL_TIMEOUT,
         () -> {
-          ended.complete(null);
+          polled.complete(null);
           left.complete(null);
         });
     handovers.forEach(Handover::giveBackUnlessBegun);

@@ -28,6 +28,7 @@ import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
 import selaras.client.local.Newest;
 import selaras.client.receive.CreditRide;
+import selaras.client.receive.Leases;
 import selaras.client.receive.Seat;
 import selaras.link.PushedMessage;
 import selaras.selector.Selector;
@@ -358,11 +359,14 @@ public final class MessageSource {
    *
    * @param except the receipts of the messages that have arrived, which stay leased
    */
-  CompletableFuture<Answer> withdraw(String poll, List<String> except, Duration atMost) {
+  CompletableFuture<Answer> withdraw(Leases leases, List<String> except, Duration atMost) {
     JsonArray receipts = new JsonArray();
     except.forEach(receipts::add);
     JsonObject body = consumer.map(NamedConsumer::body).orElseGet(JsonObject::new);
-    body.addProperty("poll_id", poll);
+    body.addProperty("poll_id", leases.pollId());
+    if (leases.from() > 0) {
+      body.addProperty("from_lease", leases.from());
+    }
     if (!receipts.isEmpty()) {
       body.add("except", receipts);
     }

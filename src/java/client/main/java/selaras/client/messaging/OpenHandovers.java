@@ -25,17 +25,17 @@ final class OpenHandovers {
   private final LoopSettings settings;
   private final Recipient recipient;
   private final DelayedTasks delayedTasks;
-  private final Runnable onSettled;
+  private final ConsumeLoop loop;
   private final Set<Handover> open = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
   private volatile Level noThreadLevel = Level.WARNING;
 
   OpenHandovers(
-      LoopSettings settings, Recipient recipient, DelayedTasks delayedTasks, Runnable onSettled) {
+      LoopSettings settings, Recipient recipient, DelayedTasks delayedTasks, ConsumeLoop loop) {
     this.recipient = recipient;
     this.settings = settings;
     this.delayedTasks = delayedTasks;
-    this.onSettled = onSettled;
+    this.loop = loop;
   }
 
   Handover add(MessageLease message) {
@@ -46,7 +46,7 @@ final class OpenHandovers {
         .thenRun(
             () -> {
               open.remove(handover);
-              onSettled.run();
+              loop.wake();
             });
     scheduleCheck();
     return handover;
@@ -65,6 +65,9 @@ final class OpenHandovers {
             || recipient.isBusyElsewhere();
     Duration limit = areAllBusy ? HANDLER_WAIT : THREAD_WAIT;
     List<Handover> overdue = matching(each -> each.waitsForThread() && each.isOlderThan(limit));
+    if (!overdue.isEmpty()) {
+      loop.recallCredit(Runnable::run); // or they would come straight back
+    }
     overdue.forEach(Handover::giveBackUnlessBegun);
     if (!areAllBusy && !overdue.isEmpty()) {
       String text = "{0}: no thread within {1} s, so messages are returned to the queue";

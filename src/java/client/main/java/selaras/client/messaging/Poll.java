@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
 import selaras.client.receive.Demand;
+import selaras.client.receive.Leases;
 import selaras.client.receive.Seat;
 
 /**
@@ -41,6 +42,7 @@ final class Poll {
   private final PollTimeouts timeouts;
   private final int max;
   private final Waits waits;
+  private final Optional<Runnable> onArrival;
   private final Demand demand;
   private final long sent;
   private final CompletableFuture<Answer> answer;
@@ -60,21 +62,29 @@ final class Poll {
   record Waits(Duration ofPoll, Duration ofGrant) {}
 
   /**
+   * What a consumer asks for.
+   *
+   * @param onArrival present if its credit may stand; is told of messages that arrive between polls
+   */
+  record Wish(int max, Waits waits, Optional<Runnable> onArrival) {}
+
+  /**
    * Makes the request, which {@link #send} then sends.
    *
    * @param previous the poll before this one, or null
    */
-  Poll(MessageSource source, PollTimeouts timeouts, int max, Waits waits, Poll previous) {
-    this.waits = waits;
+  Poll(MessageSource source, PollTimeouts timeouts, Wish wish, Poll previous) {
+    this.waits = wish.waits();
+    this.onArrival = wish.onArrival();
     this.withdrawn =
         previous == null ? CompletableFuture.completedFuture(null) : previous.withdrawn;
     this.mayOvertakeWithdrawal = !withdrawn.isDone();
     this.droppedInARow = previous == null ? 0 : previous.droppedInARow;
     this.source = source;
     this.timeouts = timeouts;
-    this.max = max;
+    this.max = wish.max();
     this.sent = source.clock.getAsLong();
-    this.demand = new Demand(new Calls(), max, waits.ofGrant());
+    this.demand = new Demand(new Calls(), max, waits.ofGrant(), onArrival.isPresent());
     this.answer = demand.answer();
   }
 
@@ -105,8 +115,20 @@ final class Poll {
     }
 
     @Override
-    public CompletableFuture<?> withdraw(String pollId) {
-      return source.withdraw(pollId, List.of(), source.beforeNext.multipliedBy(3));
+    public CompletableFuture<?> withdraw(Leases leases) {
+      return source
+          .withdraw(leases, List.of(), source.beforeNext.multipliedBy(3))
+          .thenAccept(
+              response -> {
+                if (!response.isSuccess()) {
+                  throw new IllegalStateException(response.description());
+                }
+              });
+    }
+
+    @Override
+    public void messagesHaveArrived() {
+      onArrival.ifPresent(Runnable::run);
     }
   }
 
@@ -165,9 +187,13 @@ final class Poll {
 
   /** Returns the id of the poll, if a node may still carry it out and no message has arrived. */
   Optional<String> idIfOpen() {
-    return mayHaveLostMessages && received.isEmpty()
-        ? Optional.of(demand.pollId())
+    return mayHaveLostMessages && received.isEmpty() && demand.leases().from() == 0
+        ? Optional.of(demand.leases().pollId())
         : Optional.empty();
+  }
+
+  boolean needsWithdrawal() {
+    return mayHaveLostMessages;
   }
 
   boolean isCancelled() {
@@ -224,6 +250,6 @@ final class Poll {
   }
 
   private CompletableFuture<Answer> withdraw() {
-    return source.withdraw(demand.pollId(), received, shorter(source.lease, MAX_WITHDRAWAL));
+    return source.withdraw(demand.leases(), received, shorter(source.lease, MAX_WITHDRAWAL));
   }
 }

@@ -22,6 +22,19 @@ public interface Recipient {
   int room(int unsettled);
 
   /**
+   * Returns whether the credit of the next poll may stand after its first messages. The rest may
+   * then arrive when the recipient has less room than it had.
+   */
+  default boolean letsCreditStand() {
+    return false;
+  }
+
+  /** Is asked instead of {@link #room} while such messages wait. With 0, they go on waiting. */
+  default int roomForArrivals(int unsettled) {
+    return Math.max(1, room(unsettled));
+  }
+
+  /**
    * Returns how long the poll for which there is room waits at its node.
    *
    * @param proposed the wait that the loop would choose

@@ -90,6 +90,11 @@ public final class Worker implements Recipient {
   }
 
   @Override
+  public boolean letsCreditStand() {
+    return !isSerial;
+  }
+
+  @Override
   public Duration grantWait(Duration pollWait) {
     return pollWait.equals(POLL_WAIT) ? GRANT_WAIT : FIRST_GRANT_WAIT;
   }

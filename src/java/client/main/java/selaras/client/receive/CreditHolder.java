@@ -26,6 +26,11 @@ public abstract sealed class CreditHolder permits SoleCredit, SharedCredit {
   /** Takes the responses to the open grant, by queue. */
   abstract void answered(Map<String, Answer> responses);
 
+  /** Takes a result after which the open grant still stands. */
+  void delivered(Answer response, int nextLease) {
+    throw new IllegalStateException("a grant stands although it was not to");
+  }
+
   /** Learns that the open grant may have leased messages that will never arrive. */
   abstract void broke();
 

@@ -22,7 +22,10 @@ public final class Demand {
 
     void endWait(CompletableFuture<Answer> poll);
 
-    CompletableFuture<?> withdraw(String pollId);
+    CompletableFuture<?> withdraw(Leases leases);
+
+    /** Says that messages of a standing grant wait for the next demand. */
+    void messagesHaveArrived();
   }
 
   /** Ends a demand that was not wanted any more, and for which nothing was leased. */
@@ -30,14 +33,22 @@ public final class Demand {
 
   final Origin origin;
   final int max;
+
+  /** Whether its consumer takes further messages of its grant without having asked for them. */
+  final boolean mayStand;
+
+  /** Whether its leases are those of a grant that another demand has begun. */
+  boolean hasJoined;
+
   private final CompletableFuture<Answer> answer = new CompletableFuture<>();
   private final CompletableFuture<Void> taken = new CompletableFuture<>();
   final CompletableFuture<Void> endOfWait = new CompletableFuture<>();
-  private volatile String pollId = PollIds.next();
+  private volatile Leases leases = Leases.ofNewPoll();
   private volatile Duration wait;
   private volatile boolean isSubscribed = true;
 
-  public Demand(Origin origin, int max, Duration wait) {
+  public Demand(Origin origin, int max, Duration wait, boolean mayStand) {
+    this.mayStand = mayStand;
     this.origin = origin;
     this.max = max;
     this.wait = wait;
@@ -45,15 +56,15 @@ public final class Demand {
 
   /**
    * Returns the response, as to a consume call. It is cancelled if the subscription breaks, and the
-   * consumer then withdraws the {@link #pollId} and asks again. The consumer may cancel it too.
+   * consumer then withdraws the {@link #leases} and asks again. The consumer may cancel it too.
    */
   public CompletableFuture<Answer> answer() {
     return answer;
   }
 
-  /** Returns the id under which its messages are leased, which is final once it is answered. */
-  public String pollId() {
-    return pollId;
+  /** Returns how its messages are withdrawn, which is final once it is answered. */
+  public Leases leases() {
+    return leases;
   }
 
   /** Returns how long it waits at the node, which is shortened if it becomes a consume call. */
@@ -85,8 +96,9 @@ public final class Demand {
     return wait.compareTo(origin.maxPollWait()) > 0;
   }
 
-  void joins(String grantsPollId) {
-    pollId = grantsPollId;
+  void joins(Leases ofGrant) {
+    leases = ofGrant;
+    hasJoined = true;
   }
 
   void broke() {
@@ -105,7 +117,7 @@ public final class Demand {
       return;
     }
     try {
-      CompletableFuture<Answer> call = origin.poll(pollId, atMost, wait);
+      CompletableFuture<Answer> call = origin.poll(leases.pollId(), atMost, wait);
       call.whenComplete(
           (response, failure) -> {
             if (failure == null) {
@@ -129,6 +141,6 @@ public final class Demand {
   CompletableFuture<?> deliver(Answer response) {
     return answer.complete(response)
         ? CompletableFuture.completedFuture(null)
-        : origin.withdraw(pollId).handle((any, failure) -> null);
+        : origin.withdraw(leases).handle((any, failure) -> null);
   }
 }

@@ -141,7 +141,7 @@ final class HttpSubscription {
     }
   }
 
-  private static boolean isNoNews(Answer response) {
+  static boolean isNoNews(Answer response) {
     return response.string("status").equals("empty") && !response.body().has("standby");
   }
 }

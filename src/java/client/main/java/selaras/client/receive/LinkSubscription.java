@@ -77,7 +77,20 @@ final class LinkSubscription {
     JsonObject json = grant.begin(grant.waitLeft(), !isKnown);
     open.put(pool, grant);
     idleBeats = 0;
-    if (ride != null && isKnown) {
+    offer(grant, json, isKnown ? ride : null);
+  }
+
+  /** Tells the node the new total of a standing grant. */
+  void raise(OutgoingGrant grant, CreditRide ride) {
+    offer(grant, grant.total(), ride);
+  }
+
+  /** A 0.10 node ignores the wish to stand in a note, but would refuse it in a request's body. */
+  private void offer(OutgoingGrant grant, JsonObject json, CreditRide ride) {
+    if (grant.mayStand) {
+      json.addProperty("standing", true);
+    }
+    if (ride != null) {
       JsonObject carried = json.deepCopy();
       carried.addProperty("subscription", id);
       Runnable resend = () -> shared.steps.execute(() -> sayIfOpen(grant, json));
@@ -162,6 +175,12 @@ final class LinkSubscription {
       throw new IllegalStateException("a result is of no open grant");
     }
     Map<String, Answer> responses = grant.responses(result, messages);
+    if (result.has("next_lease")) {
+      grant.results++;
+      grant.holder.delivered(
+          responses.values().iterator().next(), result.get("next_lease").getAsInt());
+      return;
+    }
     open.remove(grant.holder.id);
     for (Answer response : responses.values()) {
       if (response.isProblem("too-many-waiters")) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.link.PushedMessage;
 
-/** Credit that has no result yet. It can be sent again after a subscription has ended cleanly. */
+/** Credit that has not ended. Without a result, it can be sent again in another subscription. */
 final class OutgoingGrant {
   /** How much faster than this process's clock that of a node may run. */
   private static final long DRIFT_DIVISOR = 1_000;
@@ -24,9 +24,16 @@ final class OutgoingGrant {
   final String pollId;
   final JsonArray queues;
   final JsonObject limits = new JsonObject();
-  private final int max;
   private final Duration wholeWait;
   private long deadline;
+
+  /** The total of its messages, which is raised while it stands. */
+  int max;
+
+  /** Whether it asks to stand, and how many results it has had without ending. */
+  boolean mayStand;
+
+  int results;
 
   /** Whether its result is wanted now, and whether nobody wants it at all. */
   boolean isEnded;
@@ -85,9 +92,7 @@ final class OutgoingGrant {
   /** Returns its JSON, and starts the time from which its leases count. */
   JsonObject begin(Duration wait, boolean withQueues) {
     sent = holder.subscription.clock.getAsLong();
-    JsonObject json = identity();
-    json.addProperty("poll_id", pollId);
-    json.addProperty("max", max);
+    JsonObject json = total();
     json.addProperty("wait_ms", (wait.toNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI);
     if (!limits.isEmpty()) {
       json.add("limits", limits);
@@ -98,6 +103,14 @@ final class OutgoingGrant {
         json.addProperty("concurrency", pool.concurrency);
       }
     }
+    return json;
+  }
+
+  /** Returns the JSON that raises its total. */
+  JsonObject total() {
+    JsonObject json = identity();
+    json.addProperty("poll_id", pollId);
+    json.addProperty("max", max);
     return json;
   }
 

@@ -1,6 +1,8 @@
 package selaras.client.receive;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** A consumer's place in the subscription. It makes one demand at a time. */
 public interface Seat {
@@ -12,6 +14,23 @@ public interface Seat {
   /** Returns a way for an acknowledgement to carry the next grant, which takes a link. */
   Optional<CreditRide> ride();
 
-  /** Ends its use. A demand that is still open is answered as usual. */
-  void leave();
+  /** Returns whether messages of a standing grant wait for a demand. */
+  default boolean hasArrivals() {
+    return false;
+  }
+
+  /**
+   * Ends a standing grant, and returns its messages that no demand has taken. No later demand gets
+   * any of them. Takes no lock itself.
+   *
+   * @param later runs the rest
+   */
+  default void recall(Executor later) {}
+
+  /**
+   * Ends its use. A demand that is still open is answered as usual.
+   *
+   * @return completed, never with a failure, when nothing is leased for it that it has not taken
+   */
+  CompletableFuture<?> leave();
 }

@@ -147,7 +147,7 @@ public final class SharedCredit extends CreditHolder {
     }
 
     @Override
-    public void leave() {
+    public CompletableFuture<?> leave() {
       subscription.steps.execute(
           () -> {
             hasLeft = true;
@@ -158,6 +158,7 @@ public final class SharedCredit extends CreditHolder {
             }
             advance();
           });
+      return CompletableFuture.completedFuture(null);
     }
   }
 
@@ -211,7 +212,7 @@ public final class SharedCredit extends CreditHolder {
         open.limits.addProperty(member.queue, limit);
       }
       if (limit > 0) {
-        member.demand.joins(open.pollId);
+        member.demand.joins(new Leases(open.pollId, 0));
         covered.put(member.queue, member.demand);
       }
     }
@@ -251,7 +252,7 @@ public final class SharedCredit extends CreditHolder {
 
   private void poll(Member member, int max) {
     Demand demand = member.demand;
-    demand.joins(PollIds.next());
+    demand.joins(Leases.ofNewPoll());
     demand.poll(max, Duration.ZERO);
     await(
         demand.whenTaken(),

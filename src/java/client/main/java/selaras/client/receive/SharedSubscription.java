@@ -106,6 +106,12 @@ public final class SharedSubscription {
     }
   }
 
+  void raise(OutgoingGrant grant) {
+    if (link != null && link.has(grant)) {
+      link.raise(grant, rides.get(grant.holder));
+    }
+  }
+
   /** Asks for the result of a grant now, unless it has one. */
   void end(OutgoingGrant grant) {
     if (grant.equals(grant.holder.open) && !grant.isEnded) {
@@ -168,10 +174,14 @@ public final class SharedSubscription {
       case CLEAN -> {}
     }
     for (OutgoingGrant grant : unanswered) {
-      switch (ending) {
-        case BROKEN -> grant.holder.broke();
-        case REFUSED -> retryOnce(grant);
-        default -> submit(grant);
+      if (ending == Ending.BROKEN) {
+        grant.holder.broke();
+      } else if (grant.results > 0) {
+        grant.holder.answered(Map.of());
+      } else if (ending == Ending.REFUSED) {
+        retryOnce(grant);
+      } else {
+        submit(grant);
       }
     }
   }

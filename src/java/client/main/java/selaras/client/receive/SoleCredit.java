@@ -5,12 +5,16 @@ import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import selaras.client.http.Answer;
 import selaras.client.http.wire.Payload;
 import selaras.client.http.wire.Response;
 
-/** The credit of one consumer, each of whose demands is a grant. */
+/**
+ * The credit of one consumer. A demand becomes a grant. If the node lets that stand, the following
+ * demands only raise its total and take its results.
+ */
 final class SoleCredit extends CreditHolder implements Seat {
   /** A longer selector or list of held messages would delay the grants of other consumers. */
   private static final int MAX_TERMS_CHARS = 16 << 10;
@@ -31,6 +35,17 @@ final class SoleCredit extends CreditHolder implements Seat {
   /** The server errors in a row. */
   private int failures;
 
+  /** The grant that stands, or null. It has no current demand, only a next one. */
+  private StandingCredit standing;
+
+  /** The consumer, which stays the same. */
+  private Demand.Origin origin;
+
+  /** The leases of a standing grant whose withdrawal is still owed, or null. */
+  private Leases lost;
+
+  private volatile boolean isRecalled;
+  private volatile boolean hasArrivals;
   private boolean hasLeft;
 
   SoleCredit(SharedSubscription subscription) {
@@ -40,21 +55,108 @@ final class SoleCredit extends CreditHolder implements Seat {
   @Override
   public void ask(Demand demand) {
     JsonObject terms = demand.origin.terms();
+    if (demand.mayStand) {
+      demand.endOfWait.thenRun(() -> recall(Runnable::run));
+    }
     subscription.steps.execute(
         () -> {
           next = demand;
           nextTerms = terms;
+          origin = demand.origin;
           advance();
         });
   }
 
+  @Override
+  public boolean hasArrivals() {
+    return hasArrivals;
+  }
+
+  @Override
+  public void recall(Executor later) {
+    isRecalled = true;
+    later.execute(() -> subscription.steps.execute(this::advance));
+  }
+
   private void advance() {
-    if (open != null || isPausing || !lateReturn.isDone()) {
-      return;
+    if (standing != null && (isRecalled || hasLeft || (next != null && !next.mayStand))) {
+      endStanding(!standing.isSpent());
+    } else if (standing != null) {
+      serveStanding();
     }
+    if (open == null && standing == null) {
+      isRecalled = false;
+      if (!isPausing && lateReturn.isDone()) {
+        beginNext();
+      }
+    }
+  }
+
+  private void serveStanding() {
+    if (next != null) {
+      next.joins(standing.untakenLeases());
+      if (standing.grant.equals(open) && standing.raiseFor(next)) {
+        subscription.raise(open);
+      }
+    }
+    Demand served = standing.hasUntaken() ? takeNext() : null;
+    Answer response = served == null ? null : standing.take();
+    hasArrivals = standing.hasUntaken();
+    if (!hasArrivals && !standing.grant.equals(open)) {
+      standing = null;
+    }
+    if (served != null) {
+      awaitReturn(served.deliver(response));
+    } else if (hasArrivals) {
+      origin.messagesHaveArrived();
+    }
+  }
+
+  /** A withdrawal closes the grant in Redis too, so its later results can simply be dropped. */
+  private void endStanding(boolean mayHaveLeased) {
+    Leases untaken = standing.untakenLeases();
+    standing = null;
+    hasArrivals = false;
+    if (open != null) {
+      open.isAbandoned = true;
+      subscription.end(open);
+    }
+    Demand waiting = takeNext();
+    if (waiting != null && mayHaveLeased) {
+      waiting.joins(untaken);
+      waiting.broke(); // its consumer withdraws them
+    } else if (waiting != null) {
+      waiting.endUnused();
+    } else if (mayHaveLeased) {
+      lost = untaken;
+      awaitReturn(
+          origin
+              .withdraw(untaken)
+              .thenRun(() -> subscription.steps.execute(() -> lost = null))
+              .exceptionally(failure -> null));
+    }
+  }
+
+  private void awaitReturn(CompletableFuture<?> returned) {
+    if (!returned.isDone()) {
+      lateReturn = returned;
+      returned.thenRun(() -> subscription.steps.execute(this::advance));
+    }
+  }
+
+  private Demand takeNext() {
     Demand demand = next;
     next = null;
-    if (demand != null && !demand.answer().isDone()) {
+    return demand;
+  }
+
+  private void beginNext() {
+    Demand demand = takeNext();
+    if (demand != null && lost != null) {
+      demand.joins(lost);
+      lost = null;
+      demand.broke();
+    } else if (demand != null && !demand.answer().isDone()) {
       begin(demand, nextTerms);
     } else if (hasLeft) {
       subscription.drop(this);
@@ -62,6 +164,9 @@ final class SoleCredit extends CreditHolder implements Seat {
   }
 
   private void begin(Demand demand, JsonObject terms) {
+    if (demand.hasJoined) {
+      demand.joins(Leases.ofNewPoll());
+    }
     if (isRecovering && (!demand.isPatient() || subscription.tryProbe(demand))) {
       demand
           .answer()
@@ -77,8 +182,10 @@ final class SoleCredit extends CreditHolder implements Seat {
       JsonArray queues = new JsonArray();
       queues.add(terms);
       OutgoingGrant grant =
-          new OutgoingGrant(this, demand.pollId(), demand.max, demand.waitAtNode(), queues);
+          new OutgoingGrant(
+              this, demand.leases().pollId(), demand.max, demand.waitAtNode(), queues);
       grant.patient = demand.isPatient() ? demand : null;
+      grant.mayStand = demand.mayStand && demand.isPatient() && demand.max > 1;
       current = demand;
       open = grant;
       subscription.submit(grant);
@@ -94,19 +201,52 @@ final class SoleCredit extends CreditHolder implements Seat {
   }
 
   @Override
+  void delivered(Answer response, int nextLease) {
+    succeeded();
+    if (open.results == 1) {
+      standing = new StandingCredit(open);
+      standing.add(response, nextLease);
+      isRecalled |= current.endOfWait.isDone() || current.answer().isDone();
+      awaitReturn(current.deliver(standing.take()));
+    } else if (standing != null) {
+      standing.add(response, nextLease);
+    }
+    advance();
+  }
+
+  private void succeeded() {
+    hasBroken = false;
+    isRecovering = false;
+    failures = 0;
+  }
+
+  /** An empty last result is no news to a demand, which goes on waiting in the next grant. */
+  private void standingHasEnded(Answer last) {
+    open = null;
+    if (standing != null && last != null && last.status() >= Response.SERVER_ERROR) {
+      if (mayHaveLeased(last)) {
+        endStanding(true);
+      }
+    } else if (standing != null && last != null && !HttpSubscription.isNoNews(last)) {
+      standing.add(last, 0);
+    }
+    advance();
+  }
+
+  @Override
   void answered(Map<String, Answer> responses) {
     Answer response = responses.values().stream().findFirst().orElse(null);
-    if (response == null) {
+    if (open.results > 0) {
+      standingHasEnded(response);
+    } else if (response == null) {
       unserved(Duration.ZERO);
     } else if (response.status() >= Response.SERVER_ERROR) {
       failed(response);
     } else {
       open = null;
-      hasBroken = false;
-      isRecovering = false;
-      failures = 0;
-      lateReturn = current.deliver(response);
-      lateReturn.thenRun(() -> subscription.steps.execute(this::advance));
+      succeeded();
+      awaitReturn(current.deliver(response));
+      advance();
     }
   }
 
@@ -135,10 +275,15 @@ final class SoleCredit extends CreditHolder implements Seat {
 
   @Override
   void broke() {
+    boolean hasStood = open.results > 0;
     open = null;
     isRecovering = hasBroken; // a single break only takes a new subscription
     hasBroken = true;
-    current.broke();
+    if (standing != null) {
+      endStanding(true);
+    } else if (!hasStood) {
+      current.broke();
+    }
     advance();
   }
 
@@ -159,11 +304,14 @@ final class SoleCredit extends CreditHolder implements Seat {
   }
 
   @Override
-  public void leave() {
+  public CompletableFuture<?> leave() {
+    CompletableFuture<Void> left = new CompletableFuture<>();
     subscription.steps.execute(
         () -> {
           hasLeft = true;
           advance();
+          lateReturn.thenRun(() -> left.complete(null));
         });
+    return left;
   }
 }

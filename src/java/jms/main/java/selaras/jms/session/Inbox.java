@@ -25,7 +25,8 @@ import selaras.client.messaging.Recipient;
  *
  * <p>It polls when the application asks for a message, and ahead of that as far as its {@link Pace}
  * allows. Only a poll for which somebody waits also waits at its node, and not for longer. So a
- * consumer that nobody uses has no poll in flight.
+ * consumer that nobody uses has no poll in flight. The credit of a listener stands between its
+ * polls, so that each send can bring its own lease.
  *
  * <p>Messages return to the queue all together, with those of the poll in flight, and the next poll
  * waits until they are back. Otherwise a later message could overtake them.
@@ -83,6 +84,10 @@ final class Inbox implements Recipient {
   private PollState poll = PollState.NONE;
   private int pollSize;
   private boolean pollWaits;
+
+  /** Whether a grant may stand, so that messages arrive without a poll. */
+  private boolean mayHaveCredit;
+
   private boolean wasLastPollFull;
   private long trustedUntil = System.nanoTime();
   private JMSException failure;
@@ -173,6 +178,7 @@ final class Inbox implements Recipient {
   /** Notes that the application no longer waits. */
   void wantNothing() {
     isWanted = false;
+    recallCredit();
     if (poll != PollState.NONE && pollWaits) {
       lock.afterUnlock(loop::cancelPoll);
     }
@@ -252,6 +258,7 @@ final class Inbox implements Recipient {
 
   /** Returns the fetched messages to the queue without counting their delivery. */
   void returnAll() {
+    recallCredit();
     if (poll != PollState.NONE) {
       poll = PollState.OVERTAKING;
     }
@@ -260,6 +267,13 @@ final class Inbox implements Recipient {
     pace.reset();
     hasLooked = false;
     giveBack(all);
+  }
+
+  private void recallCredit() {
+    if (mayHaveCredit) {
+      mayHaveCredit = false;
+      loop.recallCredit(lock::afterUnlock);
+    }
   }
 
   private void giveBack(List<Handover> handovers) {
@@ -304,7 +318,7 @@ final class Inbox implements Recipient {
   }
 
   private void wake() {
-    if (needed() > 0) {
+    if (needed() > 0 || loop.hasArrivals()) {
       lock.afterUnlock(loop::wake);
     }
   }
@@ -336,6 +350,31 @@ final class Inbox implements Recipient {
             polledAt = System.currentTimeMillis();
           }
           return needed;
+        });
+  }
+
+  @Override
+  public boolean letsCreditStand() {
+    return lock.get(
+        () -> {
+          boolean isListening = thrown == Thrown.NOTHING && poll != PollState.OVERTAKING;
+          mayHaveCredit |= isListening;
+          return isListening;
+        });
+  }
+
+  @Override
+  public int roomForArrivals(int unsettled) {
+    return lock.get(
+        () -> {
+          int needed = room(unsettled);
+          if (needed > 0 || poll != PollState.NONE || holds > 0) {
+            return needed;
+          }
+          poll = PollState.EARLIER;
+          pollSize = MAX_POLL;
+          polledAt = System.currentTimeMillis();
+          return 1;
         });
   }
 
@@ -423,6 +462,7 @@ final class Inbox implements Recipient {
       group.polled(wasLastPollFull);
     }
     if (ended == PollState.OVERTAKING) {
+      loop.recallCredit(lock::afterUnlock); // its grant may have begun to stand since
       giveBack(arrived);
       return;
     }

@@ -162,7 +162,8 @@ final class NodeLink implements Carrier {
       return false;
     }
     int id = ids.incrementAndGet();
-    ByteBuffer frame = FrameCodec.encode(exchange.request().asFrame(id, welcome.knowsBytes()));
+    Frame.Ask ask = exchange.request().asFrame(id, welcome.knowsBytes());
+    ByteBuffer frame = FrameCodec.encode(exchange.notes() == null ? ask : ask.interleaving());
     if (!exchange.begin(this, true)) {
       return true;
     }
@@ -297,7 +298,7 @@ final class NodeLink implements Carrier {
   }
 
   private void receivedPart(ByteBuffer payload) throws ProtocolException {
-    Pending call = calls.get(FrameCodec.idOf(payload));
+    Pending call = calls.get(parts.callOf(payload));
     if (call != null) {
       call.exchange().received();
     }

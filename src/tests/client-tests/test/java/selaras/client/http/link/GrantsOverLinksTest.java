@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.client.Selaras;
 import selaras.client.http.link.LinkNode.Connection;
+import selaras.content.Content;
 import selaras.link.Frame;
+import selaras.link.PushedMessage;
 
 /** A fleet multiplies each needless call of a worker by its instances and their queues. */
 @Timeout(120)
@@ -29,6 +32,33 @@ final class GrantsOverLinksTest {
   private record Grant(Connection link, int call, JsonObject json) {
     void respond(int status, String body) {
       respondWith("{\"queue\": \"a\", \"status\": %d, \"body\": %s}".formatted(status, body));
+    }
+
+    /** Pushes one message, and leaves the grant standing. */
+    void push(int lease) {
+      String id = "0-" + lease + "-a";
+      link.send(
+          new Frame.Push(
+              call,
+              new PushedMessage(
+                  id,
+                  id + ".1.t",
+                  1,
+                  "",
+                  4,
+                  0,
+                  "",
+                  "",
+                  List.of(),
+                  Content.ofJson("\"m" + lease + "\""),
+                  "",
+                  "")));
+      String note =
+          """
+          {"results": [{"pool": %s, "number": %s, "waited_ms": 0, "next_lease": %d, "responses": [
+            {"queue": "a", "pushed": 1, "status": 200, "body": {"success": true}}]}]}"""
+              .formatted(json.get("pool"), json.get("number"), lease + 1);
+      link.send(new Frame.Note(call, note));
     }
 
     void respondWith(String responses) {
@@ -44,10 +74,12 @@ final class GrantsOverLinksTest {
   private final BlockingQueue<Grant> grants = new LinkedBlockingQueue<>();
   private final Semaphore heartbeats = new Semaphore(0);
   private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final BlockingQueue<JsonObject> withdrawals = new LinkedBlockingQueue<>();
   private final Selaras client = Selaras.connect(node.uri().toString());
 
   GrantsOverLinksTest() throws IOException {
-    node.operations = List.of("GET /queue/consume/", "POST /queue/nack/", Frame.RECEIVE);
+    node.operations =
+        List.of("GET /queue/consume/", "POST /queue/nack/", "POST /queue/ack/", Frame.RECEIVE);
     node.script = this::received;
   }
 
@@ -63,6 +95,9 @@ final class GrantsOverLinksTest {
       }
     } else if (frame instanceof Frame.Ask ask && !ask.target().equals("/receive")) {
       calls.add(ask.target());
+      if (ask.target().contains("nack") && ask.json().contains("poll_id")) {
+        withdrawals.add(JsonParser.parseString(ask.json()).getAsJsonObject());
+      }
       link.succeed(ask);
     }
   }
@@ -79,7 +114,8 @@ final class GrantsOverLinksTest {
     Grant first = grants.take();
     heartbeats.acquire(4); // its wait has run out
 
-    first.link.send(new Frame.Reply(first.call, 200, "", false, "{\"success\":true}"));
+    first.link.send(
+        new Frame.Reply(first.call, 200, "", false, "{\"success\":true,\"results\":[]}"));
 
     assertThat(grants.take().json.get("wait_ms").getAsLong()).isPositive();
   }
@@ -95,6 +131,68 @@ final class GrantsOverLinksTest {
     first.respondWith("");
 
     assertThat(grants.take().json.getAsJsonArray("queues")).hasSize(1);
+  }
+
+  @Test
+  void standingGrant_feedsFreeHandlersUnasked_andIsRaisedAsTheyFinish() throws Exception {
+    BlockingQueue<String> started = new LinkedBlockingQueue<>();
+    CountDownLatch mayFinish = new CountDownLatch(1);
+    client.listen(
+        "a",
+        3,
+        String.class,
+        it -> {
+          started.add(it);
+          mayFinish.await();
+        });
+    Grant grant = grants.take();
+    assertThat(grant.json.get("standing").getAsBoolean()).isTrue();
+
+    List.of(0, 1, 2).forEach(grant::push);
+
+    assertThat(List.of(started.take(), started.take(), started.take()))
+        .containsOnly("m0", "m1", "m2");
+    assertThat(grants).isEmpty();
+    mayFinish.countDown();
+    JsonObject raised = grants.take().json;
+    assertThat(raised.get("number")).isEqualTo(grant.json.get("number"));
+    assertThat(raised.get("max").getAsInt()).isBetween(4, 6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void standingGrant_thatBreaksOrIsClosed_isWithdrawnFromItsNextLease(boolean breaks)
+      throws Exception {
+    Semaphore handled = new Semaphore(0);
+    var worker = client.listen("a", 8, String.class, any -> handled.release());
+    Grant grant = grants.take();
+    List.of(0, 1).forEach(grant::push);
+    handled.acquire(2);
+
+    if (breaks) {
+      grant.link.send(new Frame.Reply(grant.call, 500, "", false, "{}"));
+    } else {
+      worker.close();
+    }
+
+    JsonObject withdrawal = withdrawals.take();
+    assertThat(withdrawal.get("poll_id")).isEqualTo(grant.json.get("poll_id"));
+    assertThat(withdrawal.get("from_lease").getAsInt()).isEqualTo(2);
+  }
+
+  @Test
+  void standingGrant_isNotRepeatedInTheNextSubscription() throws Exception {
+    Semaphore handled = new Semaphore(0);
+    client.listen("a", 100, String.class, any -> handled.release());
+    Grant first = grants.take();
+    first.push(0);
+    handled.acquire();
+
+    first.link.send(
+        new Frame.Reply(first.call, 200, "", false, "{\"success\":true,\"results\":[]}"));
+
+    assertThat(grants.take().json.get("poll_id")).isNotEqualTo(first.json.get("poll_id"));
+    assertThat(withdrawals).isEmpty();
   }
 
   @ParameterizedTest
