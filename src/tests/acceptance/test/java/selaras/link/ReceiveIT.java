@@ -142,7 +142,8 @@ final class ReceiveIT {
       }
     } finally {
       IntStream.range(0, queues)
-          .forEach(it -> node.send("DELETE", 2, "/queue/" + name + "-" + it, null, null));
+          .forEach(
+              it -> node.send("DELETE", 2, "/queue/" + name + "-" + it, "application/json", ""));
     }
   }
 
