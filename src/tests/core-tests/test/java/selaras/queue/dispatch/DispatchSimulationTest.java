@@ -150,10 +150,11 @@ class DispatchSimulationTest {
   @Test
   void largestMessage_isNotStarvedByLargeOnes() {
     SimulatedNode node = new SimulatedNode(1);
-    for (int i = 0; i < 8; i++) {
-      new SimulatedConsumer(node, "busy" + i, Kind.STANDING, 4, List.of("large")).connect();
+    for (int i = 0; i < 30; i++) {
+      SimulatedQueue queue = node.queue("large" + i);
+      IntStream.range(0, 500).forEach(any -> queue.send(900_000));
+      new SimulatedConsumer(node, "busy" + i, Kind.STANDING, 4, List.of(queue.name)).connect();
     }
-    IntStream.range(0, 5_000).forEach(any -> node.queue("large").send(900_000));
     var patient = new SimulatedConsumer(node, "patient", Kind.STANDING, 1, List.of("largest"));
     patient.connect();
     node.runFor(Duration.ofMillis(100));
@@ -162,6 +163,6 @@ class DispatchSimulationTest {
     node.runFor(Duration.ofMillis(100));
 
     assertThat(patient.received).containsExactly("largest:1");
-    assertThat(node.queue("large").isEmpty()).isFalse();
+    assertThat(node.queue("large0").isEmpty()).isFalse();
   }
 }
