@@ -16,6 +16,7 @@ import selaras.async.Lull;
 import selaras.async.Task;
 import selaras.lifecycle.NodeState;
 import selaras.queue.consumer.LongPolls;
+import selaras.queue.dispatch.ByteWindow;
 import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 
@@ -63,7 +64,9 @@ public final class WebhookDispatcher implements AutoCloseable {
     this.hosts = hosts;
     this.isOwnedHere = isOwnedHere;
     this.calls = new WebhookCalls(state, longPolls);
-    this.shared = new WebhookSender.Shared(longPolls, client, calls, limits, threads, background);
+    this.shared =
+        new WebhookSender.Shared(
+            longPolls, new ByteWindow(), client, calls, limits, threads, background);
     state.endWaitsBy(this::stop);
   }
 

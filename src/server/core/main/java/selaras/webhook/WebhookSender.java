@@ -20,6 +20,7 @@ import selaras.queue.LeaseCommand;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers.Identity;
+import selaras.queue.dispatch.ByteWindow;
 
 /**
  * Sends the messages of one queue to its webhook. It consumes them like any other consumer, and
@@ -36,9 +37,14 @@ final class WebhookSender implements AutoCloseable {
   /** The maximum number of attempts to settle a message while the queue does not respond. */
   private static final int SETTLE_ATTEMPTS = 10;
 
-  /** The objects that all senders of a node share. */
+  /**
+   * The objects that all senders of a node share.
+   *
+   * @param window keeps slow endpoints from using up the bytes of the node's other consumers
+   */
   record Shared(
       LongPolls longPolls,
+      ByteWindow window,
       WebhookClient client,
       WebhookCalls calls,
       WebhookLimits limits,
@@ -93,7 +99,12 @@ final class WebhookSender implements AutoCloseable {
       CompletableFuture<ConsumeOutcome> outcome =
           shared
               .longPolls()
-              .consume(webhook.queue(), command, WAIT, new LongPolls.Connection(() -> !closed));
+              .consume(
+                  webhook.queue(),
+                  command,
+                  WAIT,
+                  new LongPolls.Connection(
+                      () -> !closed, new CompletableFuture<>(), shared.window()));
       remember(outcome);
       outcome.whenCompleteAsync(this::pollEnded, shared.threads());
     } catch (RuntimeException e) {

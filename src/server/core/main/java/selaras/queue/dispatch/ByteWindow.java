@@ -1,5 +1,8 @@
 package selaras.queue.dispatch;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
 /**
  * The bytes that are leased for one connection, or for all of them, and are not written yet. Small
  * and large reservations are counted apart, so that large messages never hold up small ones. Only
@@ -11,12 +14,29 @@ public final class ByteWindow {
 
   private static final long OF_CONNECTION = 8 << 20;
 
-  private final long limit;
-  private long small;
-  private long large;
+  private final Account small;
+  private final Account large;
 
-  /** The {@linkplain ByteBudget round} in which a large reservation last had to wait for this. */
-  long awaitedInRound = -1;
+  /** The reservations of one size class, and who waits for how many bytes of it. */
+  static final class Account {
+    final SequencedMap<Member, Long> waiting = new LinkedHashMap<>(0);
+    private final long limit;
+    private long used;
+
+    private Account(long limit) {
+      this.limit = limit;
+    }
+
+    /** A reservation above the limit fits when it is alone, so that no message starves. */
+    boolean fits(long bytes) {
+      return used == 0 || used + bytes <= limit;
+    }
+
+    void add(long bytes) {
+      used += bytes;
+      Invariants.require(used >= 0, "more bytes are released than were reserved");
+    }
+  }
 
   /** Creates the window of a connection. */
   public ByteWindow() {
@@ -24,33 +44,15 @@ public final class ByteWindow {
   }
 
   ByteWindow(long limit) {
-    this.limit = limit;
+    this.small = new Account(limit);
+    this.large = new Account(limit);
   }
 
-  /** A reservation above the limit fits when it is alone, so that no message starves. */
-  boolean fits(long bytes) {
-    long used = bytes > SMALL ? large : small;
-    return used == 0 || used + bytes <= limit;
-  }
-
-  void add(long bytes) {
-    change(bytes, bytes);
-  }
-
-  void remove(long bytes) {
-    change(bytes, -bytes);
-  }
-
-  private void change(long size, long by) {
-    if (size > SMALL) {
-      large += by;
-    } else {
-      small += by;
-    }
-    Invariants.require(small >= 0 && large >= 0, "more bytes are released than were reserved");
+  Account accountOf(long bytes) {
+    return bytes > SMALL ? large : small;
   }
 
   long used() {
-    return small + large;
+    return small.used + large.used;
   }
 }

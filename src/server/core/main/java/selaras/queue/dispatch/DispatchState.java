@@ -148,7 +148,8 @@ final class DispatchState {
     turns.leased(lease);
     // an acknowledgement releases the next message of its key, and the next grant comes with it
     member.mustLook = found.stream().anyMatch(it -> it.message().key().isPresent());
-    member.pool.open.isCut |= member.mustLook;
+    member.pool.open.isCut |=
+        member.mustLook || (member.pool.isSingleUse && !lease.command.waits());
     ended(lease);
   }
 
@@ -229,9 +230,15 @@ final class DispatchState {
       }
     }
     List<Lease> rest = pool.leases.takeAllIfEnded(pool.members.size() == 1);
-    // a lease that has failed may have taken earlier messages, which these must not overtake
-    boolean isUnwanted = pool.isAbandoned || (open.isStanding && hasRefusal(rest));
+    // a lease that has failed, wholly or in part, may have taken messages that come before others
+    boolean isUnwanted =
+        pool.isAbandoned || (open.isStanding && (hasRefusal(rest) || hasUnknownOrder(rest)));
     rest.forEach(it -> collect(open, it, isUnwanted));
+  }
+
+  private static boolean hasUnknownOrder(List<Lease> leases) {
+    List<Lease> delivering = leases.stream().filter(it -> !it.deliveries.isEmpty()).toList();
+    return delivering.size() > 1 && delivering.stream().anyMatch(it -> it.position() == 0);
   }
 
   private static boolean hasRefusal(Iterable<Lease> leases) {

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import selaras.async.Background;
 import selaras.async.CallBatch;
@@ -45,7 +44,10 @@ public final class Dispatcher implements AutoCloseable {
   private final DispatchState state;
   private final Background timer = Background.serial();
   private final long origin = System.nanoTime();
-  private final AtomicBoolean isChecking = new AtomicBoolean();
+
+  /** The queues that the latest regular check finds empty. Only the timer uses this field. */
+  private CompletableFuture<Set<String>> checked = new CompletableFuture<>();
+
   private long alarmAt = Deadlines.NEVER;
   private Future<?> alarm;
 
@@ -323,33 +325,27 @@ public final class Dispatcher implements AutoCloseable {
         });
   }
 
-  /** One read for all awaited queues. If it fails, their leases find out what is wrong. */
+  /**
+   * One read for all awaited queues. If it fails or is slow, their leases find out what is wrong.
+   */
   private void check() {
-    if (!isChecking.compareAndSet(false, true)) {
-      return;
-    }
+    checked.complete(Set.of());
     var begun = new CompletableFuture<Turns.Check>();
     apply(Duty.NOTHING, () -> begun.complete(state.turns().beginCheck()));
     Turns.Check check = begun.resultNow();
-    if (check.queues().isEmpty()) {
-      isChecking.set(false);
-    } else {
-      threads.execute(() -> probe(check));
+    if (!check.queues().isEmpty()) {
+      var empty = new CompletableFuture<Set<String>>();
+      checked = empty;
+      empty.thenAccept(found -> apply(Duty.NOTHING, () -> state.turns().endCheck(check, found)));
+      threads.execute(
+          () ->
+              Futures.begun(() -> Polling.get(() -> store.emptyAmong(check.queues())))
+                  .exceptionally(failure -> Set.of())
+                  .thenAcceptAsync(empty::complete, threads));
     }
     synchronized (this) {
       state.checkInvariants();
     }
-  }
-
-  private void probe(Turns.Check check) {
-    Futures.begun(() -> Polling.get(() -> store.emptyAmong(check.queues())))
-        .exceptionally(failure -> Set.of())
-        .thenAcceptAsync(
-            empty -> {
-              isChecking.set(false);
-              apply(Duty.REPORTS_AND_CALLS, () -> state.turns().endCheck(check, empty));
-            },
-            threads);
   }
 
   /** Refuses new credit, and closes all pools once their leases in flight are reported. */

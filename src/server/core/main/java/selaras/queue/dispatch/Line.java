@@ -1,10 +1,13 @@
 package selaras.queue.dispatch;
 
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.policy.ConsumerName;
@@ -46,6 +49,9 @@ final class Line {
   /** Those who had credit when they joined. One that has lost it is dropped at its turn. */
   final NavigableSet<Member> waiting = new TreeSet<>(Comparator.comparingLong(it -> it.ticket));
 
+  /** The members of pools with several queues, which may be busy with another one. */
+  final Set<Member> watchers = new LinkedHashSet<>();
+
   /** The members of all pools, including those without credit. */
   int members;
 
@@ -69,6 +75,15 @@ final class Line {
   Line(AwaitedQueue queue, Key key) {
     this.queue = queue;
     this.key = key;
+  }
+
+  boolean isAwaited() {
+    return !waiting.isEmpty() || !watchers.isEmpty();
+  }
+
+  /** Returns the members whose consumers are asking for messages. */
+  Stream<Member> askers() {
+    return Stream.concat(waiting.stream(), watchers.stream().filter(it -> it.pool.open != null));
   }
 
   boolean mayHaveMessages() {

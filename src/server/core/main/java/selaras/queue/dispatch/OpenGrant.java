@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import selaras.queue.Consume;
 import selaras.queue.dispatch.GrantResult.Consumed;
 import selaras.queue.dispatch.GrantResult.OfQueue;
+import selaras.store.StoreUnavailableException;
 
 /** A grant from its arrival to its last result. Deterministic; not thread-safe. */
 final class OpenGrant {
@@ -71,10 +72,20 @@ final class OpenGrant {
     return responses.values().stream().anyMatch(it -> it.deliveries().isEmpty());
   }
 
-  /** Ends the grant with a response that has no messages. */
+  /** Ends the grant with a response that has no messages. One that needs a withdrawal prevails. */
   void endWith(OfQueue response) {
-    responses.putIfAbsent(response.queue(), response);
+    responses.merge(
+        response.queue(),
+        response,
+        (earlier, later) ->
+            earlier.deliveries().isEmpty() && mayHaveLeased(later) ? later : earlier);
     isCut = true;
+  }
+
+  private static boolean mayHaveLeased(OfQueue response) {
+    return response instanceof GrantResult.Refused it
+        && it.why() instanceof StoreUnavailableException why
+        && why.mayHaveHappened();
   }
 
   /** Adds the messages of a lease behind those that its next result has already. */

@@ -40,7 +40,6 @@ final class Turns {
   private final ByteBudget budget;
   private final Map<String, AwaitedQueue> queues = new LinkedHashMap<>();
   private final SequencedSet<Line> stirred = new LinkedHashSet<>();
-  private boolean hasFreedBytes;
 
   /** Orders what happens, so that a lease is known to have begun after a grant has arrived. */
   private long events;
@@ -89,10 +88,27 @@ final class Turns {
       var random = new SplittableRandom(events);
       pool.members.forEach(it -> it.delay(random.nextExponential()));
     }
+    if (its.size() > 1) {
+      pool.members.stream().filter(it -> !it.queue.isRefused()).forEach(this::watch);
+    }
     for (Member member : former) {
+      member.line.watchers.remove(member);
       leaveLine(member);
       budget.forget(member);
       member.line.queue.leave(member.line);
+    }
+  }
+
+  /** A busy pool stands in no line, but must still learn that another queue has messages. */
+  private void watch(Member member) {
+    member.line.watchers.add(member);
+    listen(member.line.queue);
+  }
+
+  private void listen(AwaitedQueue queue) {
+    if (!queue.isListening) {
+      queue.isListening = true;
+      effects.accept(new Effect.Listen(queue.name, true));
     }
   }
 
@@ -127,7 +143,10 @@ final class Turns {
           queue.places >= limits.waitersOfQueue().max()
               ? Optional.of(limits.waitersOfQueue().full())
               : places.take(member.placeOwner());
-      if (refusal.isPresent()) {
+      if (refusal.isPresent() && member.line.isDue()) {
+        giveTurn(member, 1); // only waiting takes a place
+        return;
+      } else if (refusal.isPresent()) {
         member.pool.open.endWith(new GrantResult.OverLimit(queue.name, refusal.get()));
         changed.accept(member.pool);
         return;
@@ -137,9 +156,8 @@ final class Turns {
     }
     member.line.waiting.add(member);
     stirred.add(member.line);
-    if (!queue.isListening && !member.mustLook) {
-      queue.isListening = true;
-      effects.accept(new Effect.Listen(queue.name, true));
+    if (!member.mustLook) {
+      listen(queue);
     }
   }
 
@@ -154,9 +172,7 @@ final class Turns {
 
   /** Gives one turn, if any is due. Returns false if there is nothing left to do. */
   boolean serveNext() {
-    if (hasFreedBytes) {
-      hasFreedBytes = false;
-      budget.beginRound(this::retry);
+    if (budget.retryNext(this::retry)) {
       return true;
     }
     while (!stirred.isEmpty()) {
@@ -274,10 +290,14 @@ final class Turns {
   void leased(Lease lease) {
     Member member = lease.member;
     List<Delivery> found = lease.deliveries;
-    member.line.leased(lease.look, found);
+    if (found.isEmpty() && !lease.command.waits() && lease.command.requestId().isPresent()) {
+      member.line.failed(lease.look); // the response may be a remembered one
+    } else {
+      member.line.leased(lease.look, found);
+    }
     member.line.queue.admit(member);
     if (!found.isEmpty()) {
-      member.line.waiting.remove(member);
+      leaveLine(member);
       member.ticket = event();
     }
     wakeOverdue(member.line);
@@ -300,13 +320,11 @@ final class Turns {
     lease.member.used(
         found.size(), lease.command.max(), !found.isEmpty() && !found.getLast().isLast());
     budget.shrink(lease.claim, Delivery.chars(found) + BYTES_PER_MESSAGE * found.size());
-    hasFreedBytes = true;
     stirred.add(lease.member.line);
   }
 
   void release(Collection<ByteBudget.Claim> claims) {
     claims.forEach(budget::release);
-    hasFreedBytes = true;
   }
 
   /** Sees to a lease that tells an overdue member whether its queue is empty. */
@@ -407,16 +425,15 @@ final class Turns {
     return new Check(event(), awaited);
   }
 
-  /** Drops the members that have no credit, and returns whether any is left. */
+  /** Drops the members that have no credit, and returns whether anybody is interested. */
   private boolean keepsWaiting(Line line) {
     for (Member member : List.copyOf(line.waiting)) {
       if (!canLease(member)) {
         leaveLine(member);
-      } else if (line.queue.isAdmitted(member)) {
-        line.queue.admit(member);
       }
     }
-    return !line.waiting.isEmpty();
+    line.askers().filter(line.queue::isAdmitted).forEach(line.queue::admit);
+    return line.isAwaited();
   }
 
   private void forget(AwaitedQueue queue) {
@@ -436,9 +453,9 @@ final class Turns {
       for (Line line : queue == null ? List.<Line>of() : queue.lines.values()) {
         if (empty.contains(name)) {
           line.foundEmpty(check.event());
-          line.waiting.forEach(queue::admit);
+          line.askers().forEach(queue::admit);
           wakeOverdue(line);
-        } else if (!line.waiting.isEmpty()) {
+        } else if (line.isAwaited()) {
           line.checked();
           stirred.add(line);
         }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import selaras.queue.dispatch.SimulatedConsumer.Kind;
 import selaras.testing.Seeds;
 
@@ -125,6 +127,38 @@ class DispatchSimulationTest {
 
     assertThat(listener.received).isEqualTo(allSent(node, "a"));
     assertThat(node.leases - before).isBetween(200, 210);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void poolThatIsBusyWithABacklog_stillServesItsOtherQueues(boolean isAnnounced) {
+    SimulatedNode node = new SimulatedNode(1);
+    IntStream.range(0, 20_000).forEach(any -> node.queue("backlog").send(100));
+    var pool = new SimulatedConsumer(node, "pool", Kind.ONE_RESULT, 2, List.of("backlog", "quiet"));
+    pool.connect();
+    node.runFor(Duration.ofMillis(500));
+
+    node.isDeaf = !isAnnounced;
+    node.queue("quiet").send(100);
+    node.runFor(Duration.ofMillis(isAnnounced ? 100 : 6_000));
+
+    assertThat(pool.received).contains("quiet:1");
+    assertThat(node.queue("backlog").isEmpty()).isFalse();
+  }
+
+  @Test
+  void moreListenersThanTheBudgetCovers_allGetTheirTurnForBytes() {
+    SimulatedNode node = new SimulatedNode(1);
+    List<SimulatedConsumer> all = new ArrayList<>();
+    for (int i = 0; i < 900; i++) {
+      node.queue("q" + i).send(100);
+      all.add(new SimulatedConsumer(node, "c" + i, Kind.STANDING, 1, List.of("q" + i)));
+    }
+    all.forEach(SimulatedConsumer::connect);
+
+    node.runFor(Duration.ofMillis(200));
+
+    assertThat(all).allMatch(it -> it.received.size() == 1);
   }
 
   @Test

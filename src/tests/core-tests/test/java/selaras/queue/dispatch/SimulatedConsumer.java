@@ -11,13 +11,15 @@ import java.util.Optional;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.dispatch.CreditGrant.Certainty;
+import selaras.store.StoreUnavailableException;
 
 /**
  * A client that keeps the protocol of {@code docs/reference/receive.md}. While the node has faults,
  * its connection breaks or falls silent, and it then withdraws what it has not received.
  */
 final class SimulatedConsumer {
-  private static final Consume TERMS = new Consume(1, Optional.empty(), false, Optional.empty());
+  private static final Consume TERMS =
+      new Consume(1, Optional.empty(), false, Optional.empty()).waiting();
 
   enum Kind {
     STANDING,
@@ -193,7 +195,9 @@ final class SimulatedConsumer {
       for (GrantResult.OfQueue response : report.responses()) {
         receivedOfGrant += response.deliveries().size();
         response.deliveries().forEach(it -> handle(response.queue(), it));
-        if (response instanceof GrantResult.Refused) {
+        if (response instanceof GrantResult.Refused it
+            && it.why() instanceof StoreUnavailableException why
+            && why.mayHaveHappened()) {
           failed.add(response.queue());
         }
       }

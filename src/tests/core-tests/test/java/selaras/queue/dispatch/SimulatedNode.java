@@ -31,6 +31,7 @@ final class SimulatedNode {
   final Random random;
   final Map<String, SimulatedQueue> queues = new LinkedHashMap<>();
   boolean hasFaults;
+  boolean isDeaf;
   int leases;
 
   private final DispatchState state;
@@ -143,7 +144,7 @@ final class SimulatedNode {
       if (happens(1)) {
         throw StoreUnavailableException.noMaster("a failover");
       }
-      List<Delivery> found = queue(lease.queue()).consume(lease.command);
+      List<Delivery> found = withUnreadablePage(lease, queue(lease.queue()).consume(lease.command));
       assertThat(Delivery.chars(found)).isLessThanOrEqualTo(lease.claim.bytes());
       if (happens(1)) {
         throw new StoreUnavailableException("no response", true, null);
@@ -154,6 +155,15 @@ final class SimulatedNode {
     }
   }
 
+  /** A node gives back the messages from one that it cannot read on. */
+  private List<Delivery> withUnreadablePage(Lease lease, List<Delivery> leased) {
+    if (leased.size() < 2 || !happens(5)) {
+      return leased;
+    }
+    leased.subList(1, leased.size()).forEach(queue(lease.queue())::handBack);
+    return leased.subList(0, 1);
+  }
+
   private void handBack(Effect.HandBack messages) {
     messages.deliveries().forEach(queue(messages.queue())::handBack);
     after(hop(), () -> event(it -> it.turns().returned(messages.queue())));
@@ -161,7 +171,7 @@ final class SimulatedNode {
 
   /** The notifications of a queue keep their order. */
   private void announce(String name, String message) {
-    if (listened.contains(name) && !happens(5)) {
+    if (listened.contains(name) && !isDeaf && !happens(5)) {
       long at = lastNotification.merge(name, now + hop(), Math::max);
       after(at - now, () -> event(it -> it.turns().ready(name, message)));
     }

@@ -35,6 +35,7 @@ import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.ConsumeOutcome.NodeStops;
 import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Subscriber;
+import selaras.selector.Selector;
 import selaras.store.StoreUnavailableException;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -306,6 +307,29 @@ class LongPollsIT {
     small.dispatcher.close();
     assertThat(first).isCompletedWithValue(new NodeStops());
     assertThat(small.await(queue)).isCompletedWithValue(new NodeStops());
+  }
+
+  @Test
+  void consume_whileAllPlacesAreTaken_stillGetsAMessageThatIsReady() {
+    WaitingNode small = node(LONG, 1);
+    Consume selective = command(1, Optional.empty()).selecting(Optional.of(Selector.of("a = 1")));
+    small.await(queue, selective, LONG);
+    there.redis.produce(queue, "1");
+
+    assertThat(body(small.await(queue))).isEqualTo("1");
+  }
+
+  @Test
+  void consume_afterARememberedEmptyResponse_getsTheMessageThatCameMeanwhile() {
+    var request = command(1, Optional.of("r"));
+    assertThat(deliveries(here.await(queue, command(1, Optional.empty()), Duration.ofMillis(100))))
+        .isEmpty();
+    awaitListeners(1);
+    assertThat(deliveries(here.await(queue, request, Duration.ZERO))).isEmpty();
+    there.redis.produce(queue, "1");
+    assertThat(deliveries(here.await(queue, request, Duration.ZERO))).isEmpty();
+
+    assertThat(body(here.await(queue))).isEqualTo("1");
   }
 
   @Test
