@@ -1,6 +1,6 @@
 import typescript from "typescript-eslint";
 
-const message = "Tests can fake this. Use ./timers instead.";
+const message = "Tests can fake this. Use support/timers instead.";
 const timers = ["Timeout", "Interval", "Immediate"].flatMap((kind) => [`set${kind}`, `clear${kind}`]);
 const restricted = (...names) => ["error", ...names.map((name) => ({ name, message }))];
 
@@ -8,7 +8,7 @@ export default [
   ...typescript.configs.recommendedTypeChecked,
   { languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } } },
   {
-    ignores: ["src/timers.ts"],
+    ignores: ["src/support/timers.ts"],
     rules: {
       "no-restricted-globals": restricted(...timers, "queueMicrotask", "performance"),
       "no-restricted-imports": restricted("node:timers", "node:timers/promises"),

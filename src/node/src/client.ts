@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { Cache, type FenceOption } from "./cache";
-import { Consumer } from "./consumer";
-import type { QueueDefinition, ScheduleDefinition } from "./definitions";
-import { Dispatcher, POLL_MAX } from "./dispatcher";
-import { type JobFilter, listJobs, rerunAll, type RerunSummary } from "./history";
-import { type Interceptor, Interceptors } from "./interceptors";
-import { Job, type JobName, Jobs, type JobStatus, pathOf } from "./jobs";
+import { Cache, type FenceOption } from "./cache/cache";
+import { Consumer } from "./workers/consumer";
+import type { QueueDefinition, ScheduleDefinition } from "./messages/definitions";
+import { Dispatcher, POLL_MAX } from "./delivery/dispatcher";
+import { type JobFilter, listJobs, rerunAll, type RerunSummary } from "./jobs/history";
+import { type Interceptor, Interceptors } from "./messages/interceptors";
+import { Job, type JobName, Jobs, type JobStatus, pathOf } from "./jobs/jobs";
 import {
   type Join,
   type JoinOptions,
@@ -18,9 +18,9 @@ import {
   runAfter,
   runJoin,
   runJoinOf,
-} from "./joins";
-import { LEASE_MIN_MS } from "./lease";
-import { acquire, type DisposableLock, type Lock, type LockOptions } from "./lock";
+} from "./jobs/joins";
+import { LEASE_MIN_MS } from "./locks/lease";
+import { acquire, type DisposableLock, type Lock, type LockOptions } from "./locks/lock";
 import {
   type BatchMessage,
   encodeProperties,
@@ -31,16 +31,16 @@ import {
   type Outgoing,
   type OutgoingJob,
   type ResumableMessage,
-} from "./messages";
-import { type ScheduleStatus, scheduleStatusOf } from "./schedules";
-import { type Endpoint, Node } from "./node";
-import { Pending } from "./pending";
-import { Pool, type PoolOptions, type PoolWorkerOptions } from "./pool";
-import { Channels } from "./receiver";
-import { Sender } from "./sender";
-import { Setups } from "./setups";
-import { now } from "./time";
-import { type TokenSource, Transport } from "./transport";
+} from "./messages/messages";
+import { type ScheduleStatus, scheduleStatusOf } from "./jobs/schedules";
+import { type Endpoint, Node } from "./transport/node";
+import { Pending } from "./support/pending";
+import { Pool, type PoolOptions, type PoolWorkerOptions } from "./workers/pool";
+import { Channels } from "./delivery/receiver";
+import { Sender } from "./messages/sender";
+import { Setups } from "./transport/setups";
+import { now } from "./support/time";
+import { type TokenSource, Transport } from "./transport/transport";
 import { apiNames, checkOptions, type Logger, millis, processName, segment, wholeNumber } from "./values";
 import {
   type BatchHandler,
@@ -52,7 +52,7 @@ import {
   Worker,
   WORKER_OPTIONS,
   type WorkerOptions,
-} from "./worker";
+} from "./workers/worker";
 
 const LOCAL_NODES = "localhost:8001,localhost:8002,localhost:8003";
 const STOP_SIGNALS = ["SIGTERM", "SIGINT"];

@@ -1,7 +1,7 @@
-export type { Cache, Entry, FenceOption, WriteOptions } from "./cache";
+export type { Cache, Entry, FenceOption, WriteOptions } from "./cache/cache";
 export { Selaras } from "./client";
 export type { CallOptions, ClientOptions, SubscribeOptions } from "./client";
-export type { QueueDefinition, ScheduleDefinition } from "./definitions";
+export type { QueueDefinition, ScheduleDefinition } from "./messages/definitions";
 export {
   CancelRequestedError,
   JobFailedError,
@@ -19,11 +19,11 @@ export {
   UnavailableError,
 } from "./errors";
 export type { Problem } from "./errors";
-export type { JobFilter, RerunSummary } from "./history";
-export type { Interceptor } from "./interceptors";
-export type { Job, JobName, JobState, JobStatus, WaitOptions } from "./jobs";
-export type { Join, JoinOptions, JoinSource, JoinWork, Part, PartsOptions } from "./joins";
-export type { DisposableLock, Lock, LockOptions } from "./lock";
+export type { JobFilter, RerunSummary } from "./jobs/history";
+export type { Interceptor } from "./messages/interceptors";
+export type { Job, JobName, JobState, JobStatus, WaitOptions } from "./jobs/jobs";
+export type { Join, JoinOptions, JoinSource, JoinWork, Part, PartsOptions } from "./jobs/joins";
+export type { DisposableLock, Lock, LockOptions } from "./locks/lock";
 export type {
   BatchMessage,
   JobMessage,
@@ -35,9 +35,9 @@ export type {
   OutgoingJob,
   PropertyValue,
   ResumableMessage,
-} from "./messages";
-export type { Pool, PoolOptions, PoolWorkerOptions } from "./pool";
-export type { ScheduledJob, ScheduleStatus } from "./schedules";
+} from "./messages/messages";
+export type { Pool, PoolOptions, PoolWorkerOptions } from "./workers/pool";
+export type { ScheduledJob, ScheduleStatus } from "./jobs/schedules";
 export type { Fence, Logger } from "./values";
 export type {
   BatchHandler,
@@ -48,4 +48,4 @@ export type {
   Worker,
   WorkerEvents,
   WorkerOptions,
-} from "./worker";
+} from "./workers/worker";

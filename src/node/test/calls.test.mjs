@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { ProblemError, Selaras, UnavailableError } from "selaras";
-import { parse, stringify } from "../dist/json.js";
+import { parse, stringify } from "../dist/support/json.js";
 import { HANG_UP, problem, SEND, standIn } from "./stand-in.mjs";
 
 const STORED = { success: true, message_id: "m" };

@@ -1,6 +1,6 @@
 // Gives the package and its tests a clock that goes on by one step at most in each turn of the event loop. A client and
 // its stand-in share that loop, so a call takes the same time on any machine, however slow or busy it is.
-import timers from "../dist/timers.js";
+import timers from "../dist/support/timers.js";
 
 const STEP_MS = 5;
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import dns from "node:dns";
 import { Socket } from "node:net";
 import { test } from "node:test";
-import { Node } from "../dist/node.js";
+import { Node } from "../dist/transport/node.js";
 import { block, sleep } from "./clock.mjs";
 import { eventually, GRANT, standIn } from "./stand-in.mjs";
 

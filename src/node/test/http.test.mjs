@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { Selaras, UnavailableError } from "selaras";
-import { ResponseReader } from "../dist/response.js";
+import { ResponseReader } from "../dist/network/response.js";
 import { block } from "./clock.mjs";
 import { eventually, standIn } from "./stand-in.mjs";
 

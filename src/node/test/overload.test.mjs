@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Slots } from "../dist/transport.js";
+import { Slots } from "../dist/transport/transport.js";
 import { CONSUME, delivery, EMPTY, eventually, NACK, problem, SEND, standIn, stored } from "./stand-in.mjs";
 
 test("a shared call that is refused for overload is retried whole", async (t) => {

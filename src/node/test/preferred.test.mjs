@@ -1,7 +1,7 @@
 // The choice between two nodes, whose message ids name them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Node } from "../dist/node.js";
+import { Node } from "../dist/transport/node.js";
 import { block, sleep } from "./clock.mjs";
 import { CONSUME, EMPTY, eventually, HANG_UP, problem, SEND, standIn } from "./stand-in.mjs";
 import { Selaras } from "selaras";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { RepeatBudget } from "../dist/budget.js";
-import { Health } from "../dist/health.js";
-import { meaningOf, nextStep } from "../dist/step.js";
+import { RepeatBudget } from "../dist/transport/budget.js";
+import { Health } from "../dist/transport/health.js";
+import { meaningOf, nextStep } from "../dist/transport/step.js";
 import { sleep } from "./clock.mjs";
 import { ASK, clientOf, reply, startNode } from "./linked-node.mjs";
 

@@ -1,8 +1,7 @@
 """Locks, queues and a cache of a Selaras cluster. Start with Selaras, or with AsyncSelaras for asyncio."""
 
 from ._aio import AsyncCache, AsyncLock, AsyncPool, AsyncSelaras, AsyncWorker
-from ._aio_jobs import AsyncJob, AsyncJoin
-from ._cache import Cache, Entry
+from ._cache.cache import Cache, Entry
 from ._client import Selaras
 from ._errors import (
     CancelRequestedError,
@@ -18,19 +17,20 @@ from ._errors import (
     StaleFenceError,
     UnavailableError,
 )
-from ._failures import Reject, Retry
-from ._handling import current_message
-from ._history import RerunSummary
-from ._interceptors import Interceptor
-from ._jobs import Job, JobState, JobStatus
-from ._joins import Join, Part
-from ._lock import Lock
-from ._messages import JoinOutcome, Message, Outgoing
-from ._pool import Pool
-from ._schedules import ScheduledJob, ScheduleStatus
-from ._tasks import AsyncTask, Task
+from ._jobs.aio_jobs import AsyncJob, AsyncJoin
+from ._jobs.history import RerunSummary
+from ._jobs.jobs import Job, JobState, JobStatus
+from ._jobs.joins import Join, Part
+from ._jobs.schedules import ScheduledJob, ScheduleStatus
+from ._locks.lock import Lock
+from ._messages.interceptors import Interceptor
+from ._messages.messages import JoinOutcome, Message, Outgoing
+from ._tasks.tasks import AsyncTask, Task
 from ._values import Fence
-from ._worker import Worker
+from ._workers.failures import Reject, Retry
+from ._workers.handling import current_message
+from ._workers.pool import Pool
+from ._workers.worker import Worker
 
 __all__ = [
     "AsyncCache",

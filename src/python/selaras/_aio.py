@@ -12,24 +12,24 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppres
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, overload
 
-from ._aio_calls import Calls, in_thread
-from ._aio_handling import CancelOnLoss, HandlerTasks
-from ._aio_jobs import AsyncJob, AsyncJoin, filling, parts_in
-from ._cache import QUICK_SECONDS, Cache, Entry, as_hit
+from ._cache.cache import QUICK_SECONDS, Cache, Entry, as_hit
 from ._client import TICK_SECONDS, ClientOptions, Selaras, stop_signals
-from ._definitions import QueueDefinition, ScheduleDefinition
 from ._errors import LockLostError, UnavailableError
-from ._history import JobFilter, RerunSummary, list_pages
-from ._jobs import JobStatus, NamedJob
-from ._joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen, require_complete
-from ._lock import HeldLock, Lock, LockOptions
-from ._messages import JobOptions, Message, MessageOptions, Outgoing
-from ._pool import Pool, PoolWorkerOptions
-from ._schedules import ScheduleStatus
-from ._sender import Send, reply_to, stored_in, unless_caller_has_gone
-from ._tasks import AsyncTask, P, R, TaskOptions
+from ._jobs.aio_jobs import AsyncJob, AsyncJoin, filling, parts_in
+from ._jobs.history import JobFilter, RerunSummary, list_pages
+from ._jobs.jobs import JobStatus, NamedJob
+from ._jobs.joins import JoinOptions, Pages, Part, Which, create, prepare_after, reopen, require_complete
+from ._jobs.schedules import ScheduleStatus
+from ._locks.lock import HeldLock, Lock, LockOptions
+from ._messages.definitions import QueueDefinition, ScheduleDefinition
+from ._messages.messages import JobOptions, Message, MessageOptions, Outgoing
+from ._messages.sender import Send, reply_to, stored_in, unless_caller_has_gone
+from ._tasks.tasks import AsyncTask, P, R, TaskOptions
+from ._transport.aio_calls import Calls, in_thread
 from ._values import Duration, Fence, seconds, segment
-from ._worker import Worker, WorkerOptions
+from ._workers.aio_handling import CancelOnLoss, HandlerTasks
+from ._workers.pool import Pool, PoolWorkerOptions
+from ._workers.worker import Worker, WorkerOptions
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack

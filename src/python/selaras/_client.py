@@ -15,29 +15,29 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, overload
 
-from ._address import tls_context
-from ._cache import Cache
-from ._consumer import Consumer
-from ._definitions import QueueDefinition, ScheduleDefinition
-from ._handling import check_handler
-from ._history import JobFilter, RerunSummary, list_pages, rerun_all
-from ._interceptors import Interceptor, checked
-from ._jobs import Job, Jobs, JobStatus, NamedJob, path_of
-from ._joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
-from ._lock import Lock, LockBlock, LockOptions, acquire, process_name
-from ._messages import JobOptions, Message, MessageOptions, Outgoing, encode_properties
-from ._node import Node
-from ._pool import Pool
-from ._receiver import Receiver
-from ._schedules import ScheduleStatus, schedule_status_of
-from ._sender import Sender, reply_to, unless_caller_has_gone
-from ._setups import Setups
-from ._slots import Slots
-from ._tasks import P, R, Task, TaskOptions
-from ._threads import now
-from ._transport import Call, Transport
+from ._cache.cache import Cache
+from ._delivery.receiver import Receiver
+from ._delivery.slots import Slots
+from ._jobs.history import JobFilter, RerunSummary, list_pages, rerun_all
+from ._jobs.jobs import Job, Jobs, JobStatus, NamedJob, path_of
+from ._jobs.joins import Join, JoinOptions, Pages, Part, Which, create, filling, prepare_after, reopen, require_complete
+from ._jobs.schedules import ScheduleStatus, schedule_status_of
+from ._locks.lock import Lock, LockBlock, LockOptions, acquire, process_name
+from ._messages.definitions import QueueDefinition, ScheduleDefinition
+from ._messages.interceptors import Interceptor, checked
+from ._messages.messages import JobOptions, Message, MessageOptions, Outgoing, encode_properties
+from ._messages.sender import Sender, reply_to, unless_caller_has_gone
+from ._network.address import tls_context
+from ._support.threads import now
+from ._tasks.tasks import P, R, Task, TaskOptions
+from ._transport.node import Node
+from ._transport.setups import Setups
+from ._transport.transport import Call, Transport
 from ._values import Duration, Fence, given, seconds, segment
-from ._worker import Work, Worker, WorkerOptions, stop_all
+from ._workers.consumer import Consumer
+from ._workers.handling import check_handler
+from ._workers.pool import Pool
+from ._workers.worker import Work, Worker, WorkerOptions, stop_all
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -266,7 +266,7 @@ class Selaras:
         """A forked process has none of its parent's threads."""
         return self._receivers.get(os.getpid()) or self._receivers.setdefault(os.getpid(), Receiver(self._transport))
 
-    def _start_worker(self, slots: Slots, work: Work) -> Worker:
+    def _start_worker(self, slots: Slots[Worker], work: Work) -> Worker:
         consumer = Consumer(self._transport, work.queue, process_name(self._name), work.lease, work.selector)
         if work.size is None:  # the messages of a batch have different contexts
             work = replace(work, interceptors=work.interceptors + self._sender.interceptors)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 import pytest
 
 from ._client import Selaras
-from ._local_node import LocalNode
+from ._testing.local_node import LocalNode
 
 
 @pytest.fixture(scope="session")

@@ -134,7 +134,7 @@ def test_failure_of_the_token_function_is_tried_again(node):
 
 
 def test_id_is_not_repeated_after_the_cluster_may_have_forgotten_it(node, monkeypatch):
-    monkeypatch.setattr("selaras._transport._REPEAT_MAX_SECONDS", 0)
+    monkeypatch.setattr("selaras._transport.transport._REPEAT_MAX_SECONDS", 0)
     node.on(SEND, HANG_UP, STORED)
     with pytest.raises(UnavailableError):
         Selaras(node.address, timeout=3600).send("q", 1)

@@ -3,7 +3,7 @@ import builtins
 import pytest
 
 from selaras import Reject, Retry
-from selaras._failures import nack_of
+from selaras._workers.failures import nack_of
 
 
 def wrapped(cause):

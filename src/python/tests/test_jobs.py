@@ -143,7 +143,7 @@ def test_parts_wait_in_bounded_batches_and_are_stored_before_the_seal(node, clie
 
 @pytest.fixture
 def random_id_is_j(monkeypatch):
-    monkeypatch.setattr("selaras._joins.placed", lambda *_: "j")
+    monkeypatch.setattr("selaras._jobs.joins.placed", lambda *_: "j")
 
 
 @pytest.mark.usefixtures("random_id_is_j")
@@ -318,7 +318,7 @@ def test_wait_does_not_queue_behind_a_backlog_of_others(node, async_client, monk
         await others
 
     end = threading.Event()
-    monkeypatch.setattr("selaras._aio_calls._CALLS_MAX", 2)
+    monkeypatch.setattr("selaras._transport.aio_calls._CALLS_MAX", 2)
     node.on(JOB, lambda: end.wait(60) and HANG_UP)
     node.on("/job/q/open", record("waiting"))
     node.on("/job/q/done", record("succeeded", result=7))

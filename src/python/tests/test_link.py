@@ -8,16 +8,20 @@ from conftest import ACK, CONSUME, GRANT, HANG_UP, SEND, Backlog, eventually, la
 from stand_in_link import DECLINE
 
 from selaras import Selaras, UnavailableError
-from selaras._frames import FrameReader
-from selaras._websocket import BINARY, PING, MessageReader, ProtocolError
+from selaras._network.frames import FrameReader
+from selaras._network.websocket import BINARY, PING, MessageReader, ProtocolError
 
 
 @pytest.fixture
 def patience(monkeypatch):
     """These tests count connections, so a slow machine must not make the client open more."""
-    for name in ("_link_opener._WAIT_SECONDS", "_link._PONG_TICKS_BEHIND_BALANCER", "_connections._CONNECT_SECONDS"):
+    for name in (
+        "_network.link_opener._WAIT_SECONDS",
+        "_network.link._PONG_TICKS_BEHIND_BALANCER",
+        "_network.connections._CONNECT_SECONDS",
+    ):
         monkeypatch.setattr(f"selaras.{name}", 60)
-    monkeypatch.setattr("selaras._link_opener._OPENING_SECONDS_BEHIND_BALANCER", (60,))
+    monkeypatch.setattr("selaras._network.link_opener._OPENING_SECONDS_BEHIND_BALANCER", (60,))
 
 
 def side_by_side(count, work):
@@ -60,7 +64,7 @@ def test_link_is_tried_again_after_a_refusal(node, client, skip_time):
 
 
 def test_gateway_that_swallows_the_upgrade_fails_no_call(node, monkeypatch):
-    monkeypatch.setattr("selaras._link_opener._WAIT_SECONDS", 0.1)
+    monkeypatch.setattr("selaras._network.link_opener._WAIT_SECONDS", 0.1)
     end = threading.Event()
     node.on_upgrade = lambda: end.wait(60) and HANG_UP
     with Selaras([node.address] * 2, timeout=20) as client:
@@ -69,9 +73,9 @@ def test_gateway_that_swallows_the_upgrade_fails_no_call(node, monkeypatch):
 
 
 def test_workers_do_not_wait_while_a_refused_link_is_tried_again(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._link_opener._WAIT_SECONDS", 60)
-    monkeypatch.setattr("selaras._transport._ATTEMPT_SECONDS", 60)
-    monkeypatch.setattr("selaras._link_opener._OPENING_SECONDS_BEHIND_BALANCER", (60,))
+    monkeypatch.setattr("selaras._network.link_opener._WAIT_SECONDS", 60)
+    monkeypatch.setattr("selaras._transport.transport._ATTEMPT_SECONDS", 60)
+    monkeypatch.setattr("selaras._network.link_opener._OPENING_SECONDS_BEHIND_BALANCER", (60,))
     end, backlog = threading.Event(), Backlog("q")
     node.on_upgrade = lambda: (node.upgrades == 1 or end.wait(60)) and HANG_UP
     node.on(CONSUME, backlog)
@@ -92,7 +96,7 @@ def test_declined_and_large_calls_use_http_and_large_replies_arrive_in_parts(nod
 
 
 def test_silent_link_is_replaced_and_its_call_repeated(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._link._TICK_SECONDS", 0.1)
+    monkeypatch.setattr("selaras._network.link._TICK_SECONDS", 0.1)
     node.on("/lock", GRANT)
     client.call("POST", "/cache")
     node.links[-1].is_silent = True

@@ -5,7 +5,8 @@ import threading
 import pytest
 from conftest import HANG_UP, eventually, problem
 
-from selaras import AsyncSelaras, NotAllowedError, Selaras, UnavailableError, _cache_outage
+from selaras import AsyncSelaras, NotAllowedError, Selaras, UnavailableError
+from selaras._cache import cache_outage
 
 AWAY = problem(503, "redis unavailable")
 FORBIDDEN = problem(403, "forbidden")
@@ -71,7 +72,7 @@ def test_value_is_not_served_after_a_failed_delete(node, hasty):
 
 
 def test_dropped_eviction_is_logged_and_its_value_is_left_to_expire(node, hasty, monkeypatch, skip_time, caplog):
-    monkeypatch.setattr(_cache_outage, "KEYS_MAX", 1)
+    monkeypatch.setattr(cache_outage, "KEYS_MAX", 1)
     node.on("/cache/first", AWAY)
     node.on("/cache/k", HIT)
     assert [hasty.cache.invalidate(key) for key in ("first", "k")] == [False, False]

@@ -4,10 +4,10 @@ import threading
 from conftest import NACK, SEND, delivery, late, problem, running_node, stored
 
 from selaras import Selaras
-from selaras._consumer import Consumer
-from selaras._shared import send_together
-from selaras._threads import Flag, now
-from selaras._transport import Call
+from selaras._support.threads import Flag, now
+from selaras._transport.shared import send_together
+from selaras._transport.transport import Call
+from selaras._workers.consumer import Consumer
 
 
 def test_shared_call_that_is_refused_for_overload_is_retried_whole(node, client):
@@ -32,8 +32,8 @@ def test_messages_that_fail_alike_share_a_nack(node, client):
 
 def test_without_budget_a_slow_call_stays_at_a_busy_node_and_leaves_a_silent_one(node, monkeypatch):
     end = threading.Event()
-    monkeypatch.setattr("selaras._transport._ATTEMPT_SECONDS", 0.2)
-    monkeypatch.setattr("selaras._route._OPEN_SECONDS", 60)
+    monkeypatch.setattr("selaras._transport.transport._ATTEMPT_SECONDS", 0.2)
+    monkeypatch.setattr("selaras._transport.route._OPEN_SECONDS", 60)
     with running_node() as other, Selaras([node.address, other.address], timeout=4) as client:
         transport = client._transport
         transport._usual, transport._preferred._next_refresh = 0, math.inf

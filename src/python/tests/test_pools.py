@@ -117,7 +117,7 @@ def test_token_that_expires_ends_no_worker_of_a_busy_pool(node, client, caplog):
 
 
 def test_abandoned_handler_keeps_its_slot(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._worker._ABORT_SECONDS", 0.2)
+    monkeypatch.setattr("selaras._workers.worker._ABORT_SECONDS", 0.2)
     queues, gate, pool = backlogs(node, a=1, b=1), Gate(), client.pool(concurrency=1)
     worker = pool.worker("a", gate)
     eventually(lambda: gate.began)

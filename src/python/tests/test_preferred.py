@@ -3,7 +3,8 @@
 import pytest
 from conftest import CONSUME, EMPTY, HANG_UP, SEND, eventually, late, problem, running_node
 
-from selaras import Selaras, _preferred
+from selaras import Selaras
+from selaras._transport import preferred
 
 
 class Cluster:
@@ -24,8 +25,8 @@ class Cluster:
 
 @pytest.fixture
 def cluster(node, skip_time, monkeypatch):
-    monkeypatch.setattr(_preferred, "spawn", lambda name, work: work())
-    monkeypatch.setattr(_preferred, "_ANSWER_SECONDS", 20)
+    monkeypatch.setattr(preferred, "spawn", lambda name, work: work())
+    monkeypatch.setattr(preferred, "_ANSWER_SECONDS", 20)
     with running_node() as master, Selaras([node.address, master.address], token="secret", timeout=60) as client:
         client._transport._usual = 0
         node.on(SEND, {"message_id": "usual"})
@@ -90,7 +91,7 @@ def test_saturated_machine_is_left_until_all_are_calm(cluster):
 
 
 def test_single_address_is_never_asked_for_its_role(node, client, skip_time, monkeypatch):
-    monkeypatch.setattr(_preferred, "spawn", lambda name, work: work())
+    monkeypatch.setattr(preferred, "spawn", lambda name, work: work())
     skip_time(10)
     client.call("GET", "/queue/stats/q")
     assert not node.bodies("/role")

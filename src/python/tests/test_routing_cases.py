@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from selaras._budget import RepeatBudget
-from selaras._routing import Candidate, Health, Situation, Step, meaning_of, next_step
+from selaras._transport.budget import RepeatBudget
+from selaras._transport.routing import Candidate, Health, Situation, Step, meaning_of, next_step
 
 CASES = json.loads((Path(__file__).parents[2] / "tests/testkit/main/resources/routing-cases.json").read_text())
 

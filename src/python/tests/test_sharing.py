@@ -8,16 +8,20 @@ import pytest
 from conftest import ACK, CONSUME, EMPTY, EXTEND, HANG_UP, SEND, delivery, eventually, problem, stored
 
 from selaras import AsyncSelaras, Fence, ProblemError, Selaras, UnavailableError
-from selaras._consumer import Consumer
-from selaras._messages import Outgoing
-from selaras._sender import Send
-from selaras._threads import Flag, run_pooled
+from selaras._messages.messages import Outgoing
+from selaras._messages.sender import Send
+from selaras._support.threads import Flag, run_pooled
+from selaras._workers.consumer import Consumer
 
 
 @pytest.fixture(autouse=True)
 def patience(monkeypatch):
     """These tests count calls and connections, so a slow machine must not make the client repeat any."""
-    for name in ("_transport._ATTEMPT_SECONDS", "_transport._UNSHARED_SECONDS", "_connections._CONNECT_SECONDS"):
+    for name in (
+        "_transport.transport._ATTEMPT_SECONDS",
+        "_transport.transport._UNSHARED_SECONDS",
+        "_network.connections._CONNECT_SECONDS",
+    ):
         monkeypatch.setattr(f"selaras.{name}", 60)
 
 
@@ -211,11 +215,11 @@ def test_after_the_503_of_a_shared_call_an_unavailable_partition_fails_only_its_
 
 def test_interrupted_send_holds_up_no_later_one(node, client, monkeypatch):
     def interrupt(work):
-        monkeypatch.setattr("selaras._shared.run_pooled", run_pooled)
+        monkeypatch.setattr("selaras._transport.shared.run_pooled", run_pooled)
         raise KeyboardInterrupt
 
     node.on(SEND, stored())
-    monkeypatch.setattr("selaras._shared.run_pooled", interrupt)
+    monkeypatch.setattr("selaras._transport.shared.run_pooled", interrupt)
     with behind_another_call(client), pytest.raises(KeyboardInterrupt):
         client.send("q", 1)
     assert client.send("q", 2) == "id-2"
@@ -223,7 +227,7 @@ def test_interrupted_send_holds_up_no_later_one(node, client, monkeypatch):
 
 @pytest.mark.usefixtures("real_clock")
 def test_wait_for_a_shared_call_has_a_bound(node, monkeypatch):
-    monkeypatch.setattr("selaras._shared.run_pooled", id)
+    monkeypatch.setattr("selaras._transport.shared.run_pooled", id)
     client = Selaras(node.address, timeout=0.05)
     with behind_another_call(client), pytest.raises(UnavailableError) as raised:
         client.send("q", 1)

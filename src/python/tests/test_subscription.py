@@ -6,8 +6,8 @@ import pytest
 from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem
 
 from selaras import Selaras
+from selaras._delivery.grants import parse_results
 from selaras._errors import SelarasError
-from selaras._grants import parse_results
 
 
 def own_threads():
@@ -19,8 +19,8 @@ def grants(subscription):
 
 
 def test_idle_workers_share_one_subscription_and_have_no_threads(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._handling._IDLE_SECONDS", 0.05)
-    monkeypatch.setattr("selaras._threads._IDLE_SECONDS", 0.05)
+    monkeypatch.setattr("selaras._workers.handling._IDLE_SECONDS", 0.05)
+    monkeypatch.setattr("selaras._support.threads._IDLE_SECONDS", 0.05)
     before, handled = own_threads(), []
     for n in range(40):
         node.on(f"/queue/consume/q{n}", Backlog(n, 1))
@@ -65,7 +65,7 @@ def test_lease_counts_from_the_end_of_the_wait(node, client, skip_time, waited_m
 
 
 def test_silent_subscription_is_withdrawn_before_the_next_grant(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._subscription._TICK_SECONDS", 0.05)
+    monkeypatch.setattr("selaras._delivery.subscription._TICK_SECONDS", 0.05)
     node.is_mute, seen = True, []
     node.on(CONSUME, delivery(1), lambda: delivery(len(node.withdrawals)))
     client.worker("q", lambda message: seen.append(message.body))

@@ -41,7 +41,7 @@ def test_error_after_the_time_limit_names_the_limit_and_counts(node, async_clien
 
 
 def test_ignored_cancellation_makes_the_worker_unhealthy_and_keeps_the_lease(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._handling._CANCEL_SECONDS", 0)
+    monkeypatch.setattr("selaras._workers.handling._CANCEL_SECONDS", 0)
     end = threading.Event()
     node.on(CONSUME, delivery(1, job_id="j"), EMPTY)
     node.on(EXTEND, {"success": True, "cancel_requested": True})

@@ -56,7 +56,7 @@ def test_next_connection_resumes_the_session(node, authority):
 
 
 def test_long_wait_over_http_notices_a_silent_node(node, authority, monkeypatch):
-    monkeypatch.setattr("selaras._node._PROBE_SECONDS", 0.1)
+    monkeypatch.setattr("selaras._transport.node._PROBE_SECONDS", 0.1)
     end = threading.Event()
     node.on("/health/live", lambda: end.wait(60) and {})
     node.on("/semaphore/s", lambda: end.wait(60) and {}, {"granted": True})

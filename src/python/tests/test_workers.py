@@ -100,8 +100,8 @@ def test_worker_ends_with_its_event_loop(node, async_client):
 def test_stop_or_time_limit_costs_the_work_only_of_a_handler_that_saw_it(
     node, client, monkeypatch, is_stop, asks, verb
 ):
-    monkeypatch.setattr("selaras._worker._ABORT_SECONDS", 20)
-    monkeypatch.setattr("selaras._extensions.STOP_SECONDS", 20)
+    monkeypatch.setattr("selaras._workers.worker._ABORT_SECONDS", 20)
+    monkeypatch.setattr("selaras._workers.extensions.STOP_SECONDS", 20)
     messages = []
 
     def handle(message):
@@ -131,7 +131,7 @@ def test_listener_that_exits_or_blocks_holds_up_no_other_lease(node, client, exi
 
 
 def test_worker_fails_with_the_thread_of_its_leases(node, client, monkeypatch):
-    monkeypatch.setattr("selaras._extensions.Extensions._look", lambda *_: 1 / 0)
+    monkeypatch.setattr("selaras._workers.extensions.Extensions._look", lambda *_: 1 / 0)
     node.on(CONSUME, DELIVERY, EMPTY)
     client.worker("q", lambda message: eventually(lambda: not message.held))
     with pytest.raises(ZeroDivisionError):
@@ -242,7 +242,7 @@ def test_memory_of_a_failed_handler_is_freed_without_the_collector(node, client,
             (client if kind == "threads" else async_client).worker("q", handle)
             await asyncio.to_thread(eventually, lambda: references and not any(it() for it in references))
 
-    monkeypatch.setattr("selaras._threads.log.disabled", True)  # pytest keeps what is logged
+    monkeypatch.setattr("selaras._support.threads.log.disabled", True)  # pytest keeps what is logged
     node.on(CONSUME, DELIVERY, EMPTY)
     gc.disable()
     try:
@@ -283,7 +283,7 @@ def test_next_poll_waits_for_the_nack(node, client):
 
 
 def test_only_a_worker_with_one_handler_stands_by_and_says_why(node, client, caplog, monkeypatch):
-    monkeypatch.setattr("selaras._intake._QUIET_STANDBY_SECONDS", 0.2)
+    monkeypatch.setattr("selaras._workers.intake._QUIET_STANDBY_SECONDS", 0.2)
     node.on(CONSUME, lambda: DELIVERY if node.bodies(HEARTBEAT) else {**EMPTY, "standby": "unconfirmed"})
     client.worker("q", id)
     eventually(lambda: "stands by: a client that seems to have died" in caplog.text)

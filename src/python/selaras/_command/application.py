@@ -7,12 +7,12 @@ import logging
 import pkgutil
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from .._client import Selaras
-from .._interceptors import Interceptor
-from .._kinds import Kind
-from .._tasks import registered
+from .._messages.interceptors import Interceptor
+from .._tasks.kinds import Kind
+from .._tasks.tasks import registered
 
 LOG_FORMAT = "%(asctime)s %(levelname)s [%(process)d] %(name)s: %(message)s"
 
@@ -54,7 +54,7 @@ def load_modules(*modules: str) -> Application:
         raise UsageError(f"no tasks are defined in {', '.join(modules)}")
     if len(examples) > 1:
         raise UsageError(f"a worker's tasks must share one client, but {' and '.join(examples.values())} do not")
-    return Application(next(iter(examples)), {task.queue: task._kind for task in registered.values()})
+    return Application(cast(Selaras, next(iter(examples))), {task.queue: task._kind for task in registered.values()})
 
 
 def _import(module: str) -> None:

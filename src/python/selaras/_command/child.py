@@ -14,11 +14,11 @@ from contextvars import Context
 from pathlib import Path
 from queue import SimpleQueue
 
-from .._aio_handling import call_async
 from .._client import stop_signals
-from .._kinds import Kind
-from .._messages import Message
-from .._threads import spawn
+from .._messages.messages import Message
+from .._support.threads import spawn
+from .._tasks.kinds import Kind
+from .._workers.aio_handling import call_async
 from .application import Application, Loader
 from .channel import Channel
 from .relayed import RelayedJob

@@ -7,7 +7,7 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from fnmatch import fnmatchcase
 from functools import partial
 
-from .._kinds import Kind
+from .._tasks.kinds import Kind
 from .application import UsageError
 
 

@@ -9,10 +9,11 @@ from contextvars import Context
 from dataclasses import dataclass
 from queue import Empty, SimpleQueue
 
+from .._delivery.slots import Slots
 from .._errors import SelarasError
-from .._handling import Run
-from .._slots import Slots
-from .._threads import Cancelled, Flag, backoff, log, now, spawn
+from .._support.threads import Cancelled, Flag, backoff, log, now, spawn
+from .._workers.handling import Run
+from .._workers.worker import Worker
 from .application import Loader
 from .process import Process
 from .supervision import Supervision
@@ -33,7 +34,7 @@ class Recipe:
 class HandlerProcesses:
     """Has a thread for each child. A slot gets no message while its child starts, so that uses up no time limit."""
 
-    def __init__(self, slots: Slots, recipe: Recipe, on_failure: Callable[[Exception], None]) -> None:
+    def __init__(self, slots: Slots[Worker], recipe: Recipe, on_failure: Callable[[Exception], None]) -> None:
         """`on_failure` is called if a child fails to start before any has succeeded. Later failures are retried."""
         self._slots = slots
         self._recipe = recipe

@@ -9,11 +9,11 @@ from queue import SimpleQueue
 from typing import Any
 
 from .. import _errors
-from .._interceptors import Interceptor
-from .._kinds import Kind
-from .._lease import Lease
-from .._messages import Message
-from .._threads import Flag, now, run_pooled_or_here
+from .._locks.lease import Lease
+from .._messages.interceptors import Interceptor
+from .._messages.messages import Message
+from .._support.threads import Flag, now, run_pooled_or_here
+from .._tasks.kinds import Kind
 from .channel import Channel, Frame
 
 _PROGRESS_SECONDS = 0.1

@@ -7,13 +7,13 @@ from argparse import Namespace
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 
-from .._aio_handling import HandlerTasks
 from .._client import Selaras
 from .._errors import ProblemError, SelarasError, may_pass
-from .._handling import Handlers, HandlerThreads
-from .._kinds import Kind
-from .._pool import Pool
-from .._threads import log, spawn
+from .._support.threads import log, spawn
+from .._tasks.kinds import Kind
+from .._workers.aio_handling import HandlerTasks
+from .._workers.handling import Handlers, HandlerThreads
+from .._workers.pool import Pool
 from .application import Loader
 from .options import check_options, select
 from .processes import HandlerProcesses, Recipe
@@ -40,8 +40,12 @@ def serve(loader: Loader, options: Namespace) -> None:
 
 
 def _declare(client: Selaras, kind: Kind) -> None:
+    """Leaves alone whatever else an operator has set."""
     try:
-        kind.declare(client)
+        if settings := kind.settings():
+            client.update_queue(kind.queue, **settings)
+        if kind.schedule:
+            client.declare_schedule(kind.queue, **kind.schedule)
     except ProblemError as refusal:
         if may_pass(refusal):
             raise

@@ -7,8 +7,8 @@ from contextlib import suppress
 from functools import partial
 
 from .._errors import SelarasError
-from .._handling import STOP_SECONDS, Run
-from .._threads import log, now, run_pooled_or_here
+from .._support.threads import log, now, run_pooled_or_here
+from .._workers.handling import STOP_SECONDS, Run
 from .process import Process
 
 _DYING_SECONDS = 0.5

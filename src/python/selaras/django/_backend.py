@@ -17,8 +17,8 @@ from django.utils.module_loading import import_string
 
 from .._client import ClientOptions, Selaras
 from .._errors import ProblemError
-from .._jobs import path_of
-from .._kinds import Kind
+from .._jobs.jobs import path_of
+from .._tasks.kinds import Kind
 from . import _registry
 from ._results import Call, call_in, result_of
 

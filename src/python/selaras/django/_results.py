@@ -13,6 +13,8 @@ from django.conf import settings
 from django.tasks import Task, TaskResult, TaskResultStatus
 from django.tasks.base import TaskError
 
+import selaras
+
 from .._values import to_json
 
 _KEPT_ARGUMENTS_MAX_BYTES = 8 << 10
@@ -120,7 +122,9 @@ def _error_of(error: str, trace: str) -> TaskError:
     """The error begins with the name of the exception's class, and the traceback has its module."""
     name = re.split("[:;]", error)[0]
     paths = re.findall(rf"^[ |]*((?:[\w<>]+\.)*{re.escape(name)})(?::|$)", trace, re.MULTILINE)
-    if paths and paths[-1] != name:
+    if paths and paths[-1].startswith("selaras._"):  # private modules differ between releases
+        path = f"selaras.{name if hasattr(selaras, name) else 'SelarasError'}"
+    elif paths and paths[-1] != name:
         path = paths[-1]
     else:
         path = f"builtins.{name}" if hasattr(builtins, name) else "selaras.JobFailedError"

@@ -21,16 +21,16 @@ from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 from django.utils.json import normalize_json
 
-from .._aio_handling import CancelOnLoss
 from .._command.application import LOG_FORMAT, Application, UsageError
-from .._failures import Reject
-from .._interceptors import Interceptor
-from .._kinds import Kind
-from .._lock import process_name
-from .._messages import Message
-from .._tasks import registered
-from .._threads import log
+from .._locks.lock import process_name
+from .._messages.interceptors import Interceptor
+from .._messages.messages import Message
+from .._support.threads import log
+from .._tasks.kinds import Kind
+from .._tasks.tasks import registered
 from .._values import to_json
+from .._workers.aio_handling import CancelOnLoss
+from .._workers.failures import Reject
 from . import _registry
 from ._backend import SelarasBackend
 from ._results import Call, result_of, update

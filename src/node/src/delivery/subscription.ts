@@ -1,0 +1,219 @@
+import { randomUUID } from "node:crypto";
+import { describe } from "../errors";
+import { type Channel, type Grant, type Offer, RECEIVE, receiveFailure, type Result, type Route } from "./grant";
+import { parse } from "../support/json";
+import type { Dialogue, Link } from "../network/link";
+import { DECLINED, responseOf } from "../transport/node";
+import type { RawResponse } from "../network/response";
+import { meaningOf } from "../transport/step";
+import { after, now } from "../support/time";
+import { clearInterval, clearTimeout, setImmediate, setInterval } from "../support/timers";
+
+const WAIT_MS = 30_000;
+/** A result that is this much later than its grant allows will not come. */
+const OVERDUE_MS = 15_000;
+const BEAT_MS = 1000;
+/** With the time since the previous beat, the node has then been silent for five seconds. */
+const UNANSWERED_MS = 4000;
+const ENDING_MS = 2000;
+/** After this time, a grant that an acknowledgement has carried is sent in a note, since another node ignores it. */
+const CARRIED_MS = 20;
+/** Keeps a note far below the size at which a node closes the link. */
+const NOTE_MAX_CHARS = 128 << 10;
+
+interface OpenOffer extends Offer {
+  /** Runs while only an acknowledgement has carried the grant. */
+  timer?: NodeJS.Timeout;
+}
+
+/** The call on a link through which all pools of a client receive. */
+export class Subscription implements Channel {
+  isClosed = false;
+  private readonly id = randomUUID();
+  /** The pools that use it, with the consumers that the node knows for them. */
+  private readonly pools = new Map<number, Grant["consumers"] | undefined>();
+  private readonly open = new Map<number, OpenOffer>();
+  /** What the next notes have to say. */
+  private readonly due = new Set<OpenOffer>();
+  private readonly ends = new Set<OpenOffer>();
+  private readonly drops = new Set<number>();
+  private readonly beats = setInterval(() => this.beat(), BEAT_MS).unref();
+  private readonly began = now();
+  private dialogue?: Dialogue;
+  private isPlanned = false;
+  private ending?: NodeJS.Timeout;
+  /** When the first beat was sent, of those since the node was last heard. */
+  private unansweredSince = Infinity;
+
+  constructor(
+    readonly link: Link,
+    private readonly route: Route,
+  ) {}
+
+  offer(grant: Grant): Promise<Result | undefined> {
+    return new Promise((resolve, reject) => {
+      const offer = { grant, resolve, reject };
+      if (!this.pools.has(grant.pool)) this.pools.set(grant.pool, undefined);
+      this.drops.delete(grant.pool);
+      this.open.set(grant.pool, offer);
+      grant.onEnd = () => this.end(offer);
+      this.plan(this.due, offer);
+    });
+  }
+
+  carry(grant: Grant): object | undefined {
+    const offer = this.open.get(grant.pool);
+    if (offer?.grant !== grant || grant.sending || this.pools.get(grant.pool) !== grant.consumers) return undefined;
+    this.due.delete(offer);
+    offer.timer = after(CARRIED_MS, () => this.repeat(offer)).unref();
+    return { credit: Object.assign(grant.send(WAIT_MS, false), { subscription: this.id }) };
+  }
+
+  drop(pool: number): void {
+    if (this.pools.get(pool)) this.plan(this.drops, pool);
+    if (this.pools.delete(pool) && !this.pools.size) this.leave();
+  }
+
+  private end(offer: OpenOffer): void {
+    if (!offer.grant.sending) return this.take(offer).resolve(undefined);
+    if (offer.timer) this.repeat(offer); // its end must not overtake it
+    this.plan(this.ends, offer);
+  }
+
+  private repeat(offer: OpenOffer): void {
+    clearTimeout(offer.timer);
+    offer.timer = undefined;
+    this.plan(this.due, offer);
+  }
+
+  /** The notes wait for the end of this turn of the event loop, so that an acknowledgement can take a grant along. */
+  private plan<T>(list: Set<T>, entry: T): void {
+    list.add(entry);
+    if (!this.isPlanned) setImmediate(() => this.flush());
+    this.isPlanned = true;
+  }
+
+  private flush(): void {
+    this.isPlanned = false;
+    if (this.isClosed) return;
+    if (!this.dialogue && this.link.isRetired) return this.leave();
+    let [credit, size]: [string[], number] = [[], 0];
+    for (const offer of this.due) {
+      const { pool, consumers } = offer.grant;
+      const json = JSON.stringify(offer.grant.send(WAIT_MS, this.pools.get(pool) !== consumers));
+      this.pools.set(pool, consumers);
+      this.due.delete(offer);
+      credit.push(json);
+      if ((size += json.length) < NOTE_MAX_CHARS && this.due.size) continue;
+      this.sendCredit(`"credit":[${credit.join()}]`);
+      [credit, size] = [[], 0];
+    }
+    const end = [...this.ends].map(({ grant: { pool, number } }) => ({ pool, number }));
+    if (end.length || this.drops.size) this.dialogue?.note(JSON.stringify({ end, drop: [...this.drops] }));
+    this.ends.clear();
+    this.drops.clear();
+  }
+
+  private sendCredit(field: string): void {
+    if (this.dialogue) return this.dialogue.note(`{${field}}`);
+    const request = { ...RECEIVE, token: this.route.token, body: `{"subscription":"${this.id}",${field}}` };
+    this.dialogue = this.link.exchange(request, (json) => this.noted(json));
+    this.dialogue.response.then((reply) => this.replied(reply)).catch((failure: Error) => this.broke(failure.message));
+  }
+
+  private beat(): void {
+    if (!this.route.isBest() || this.link.isRetired) return this.leave();
+    // After a blocked event loop, timers run before the sockets are read. So let these have their turn first.
+    if (this.isSilent()) {
+      setImmediate(() => this.isSilent() && this.dialogue?.fail("the subscription has fallen silent"));
+    }
+    this.unansweredSince = Math.min(this.unansweredSince, now());
+    this.dialogue?.note("{}");
+  }
+
+  /** A large result is a sign of life. If the link stalls in the middle of one, its pings end it. */
+  private isSilent(): boolean {
+    if (this.dialogue?.isReceiving()) return false;
+    const isOverdue = ({ grant }: Offer) => now() - (grant.sending?.time ?? Infinity) > WAIT_MS + OVERDUE_MS;
+    return now() - this.unansweredSince >= UNANSWERED_MS || [...this.open.values()].some(isOverdue);
+  }
+
+  private noted(json: string): void {
+    this.unansweredSince = Infinity;
+    const { results = [] } = parse(json) as { results?: Result[] };
+    this.deliver(results);
+    for (const { status, body } of results.flatMap((it) => it.responses)) {
+      if (status < 300) continue;
+      this.route.failed({ status, title: body.title });
+      if (status === 503) this.link.noteUnavailable();
+      // A new subscription may have a newer token.
+      if (status === 401 || !this.route.isBest() || this.link.isRetired) this.leave();
+    }
+  }
+
+  private deliver(results: Result[]): void {
+    for (const result of results) {
+      const offer = this.open.get(result.pool);
+      // Each pool gets its own turn, so that its acknowledgements leave before another handler can block the loop.
+      if (offer?.grant.number === result.number) setImmediate(this.take(offer).resolve, result);
+    }
+  }
+
+  /** Ends the subscription cleanly, so that the open grants can be repeated elsewhere without a withdrawal. */
+  private leave(): void {
+    if (this.isClosed) return;
+    this.stop();
+    this.expectEnd();
+    this.dialogue?.end();
+  }
+
+  private expectEnd(): void {
+    const expire = () => {
+      if (this.dialogue?.isReceiving()) this.expectEnd();
+      else setImmediate(() => this.dialogue?.fail("the subscription has not ended in time"));
+    };
+    this.ending = after(ENDING_MS, expire).unref();
+  }
+
+  private replied(reply: RawResponse): void {
+    const { status, body } = reply.status === DECLINED ? { status: DECLINED, body: undefined } : responseOf(reply);
+    if (status === 200) {
+      this.deliver((body?.results as Result[] | undefined) ?? []);
+      // Repeating the grants without a pause could become a tight loop.
+      if (!this.isClosed && now() - this.began < BEAT_MS) return this.broke("the node has ended the subscription");
+    } else if (status === 429 || meaningOf(status) !== "decided") this.route.failed({ status, title: body?.title });
+    else this.route.refused(status);
+    this.finish(status === 200 ? undefined : body ? describe(body) : "the node has declined it");
+  }
+
+  private broke(why: string): void {
+    this.route.failed();
+    this.finish(why);
+  }
+
+  /** @param why is given if the open grants may have leased messages */
+  private finish(why: string | undefined): void {
+    this.stop();
+    clearTimeout(this.ending);
+    for (const offer of this.open.values()) {
+      if (why === undefined) this.take(offer).resolve(undefined);
+      else this.take(offer).reject(receiveFailure(this.route.node, why, true));
+    }
+  }
+
+  private stop(): void {
+    if (!this.isClosed) this.route.closed();
+    this.isClosed = true;
+    clearInterval(this.beats);
+    for (const offer of this.open.values()) if (!offer.grant.sending) this.take(offer).resolve(undefined);
+  }
+
+  private take(offer: OpenOffer): OpenOffer {
+    clearTimeout(offer.timer);
+    offer.grant.onEnd = undefined;
+    this.open.delete(offer.grant.pool);
+    this.due.delete(offer);
+    this.ends.delete(offer);
+    return offer;
+  }
+}

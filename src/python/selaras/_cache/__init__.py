@@ -1,0 +1,1 @@
+"""The cache and its behaviour in an outage."""

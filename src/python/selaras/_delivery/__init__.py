@@ -1,0 +1,1 @@
+"""Gets messages from the nodes for the free slots of all pools."""

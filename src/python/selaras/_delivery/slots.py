@@ -1,0 +1,196 @@
+"""Turns the free slots of a pool into credit."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, Generic, TypeVar
+
+from .._support.threads import now
+from .grants import Carrier, Grant, Result
+from .members import Member
+from .receiver import Receiver
+
+M = TypeVar("M", bound=Member)
+
+POLL_MAX = 100
+_EMPTY_SECONDS = 0.1
+"""The least time between two grants that a node answers with nothing."""
+_REST_SECONDS = (0.25, 10)
+_REST_SECONDS_PER_QUEUE = 0.005
+
+
+class Slots(Generic[M]):
+    """Has at most one open grant, and no credit without a free slot. Only the receiver's loop changes it."""
+
+    def __init__(self, receiver: Receiver, concurrency: int, is_shared: bool) -> None:
+        self.receiver = receiver
+        self.id = next(receiver.pool_ids)
+        self.concurrency = concurrency
+        self.is_shared = is_shared
+        """False for the pool of a plain worker."""
+        self.has_been_served = False
+        self.unready: Callable[[], int] = lambda: 0
+        """Counts the slots that cannot take a message yet, since their processes are starting."""
+        self.workers: tuple[M, ...] = ()
+        self._lingering: list[M] = []
+        """Ended workers whose abandoned handlers still take slots."""
+        self._active: list[M] = []
+        self._queues: list[dict[str, Any]] = []
+        self._number = 0
+        self._open: tuple[Grant, Carrier] | None = None
+        self._granted: list[M] = []
+        self._turns = _Turns[M]()
+        self._is_due = self._is_paused = False
+        self._has_grown = False
+        """Whether a worker has joined since the latest grant."""
+
+    def add(self, worker: M) -> None:
+        self.workers += (worker,)
+        self._has_grown = True
+        self.receiver.add(self)
+        self.refresh_soon()
+
+    def remove(self, worker: M) -> None:
+        self.workers = tuple(it for it in self.workers if it is not worker)
+        self._lingering = [it for it in (*self._lingering, worker) if it._busy()]
+        self._turns.forget(worker)
+        self.refresh_soon()
+
+    def open_poll_of(self, worker: M) -> str | None:
+        return self._open[0].poll_id if self._open and worker in self._granted else None
+
+    def refresh_soon(self) -> None:
+        """Changes that arrive together share a grant."""
+        if not self._is_due:
+            self._is_due = True
+            self.receiver.loop.post(self._refresh)
+
+    def carry_credit(self) -> tuple[dict[str, Any], Callable[[], None]]:
+        """Returns the fields with which an acknowledgement carries the next grant, and a task for its end."""
+        carrier = self.receiver.carrier
+        if self._open or not carrier or carrier.is_per_queue:
+            return {}, self.refresh_soon
+        grant = self._next_grant(carrier)
+        if not (grant and carrier.can_carry(grant)):
+            return {}, self.refresh_soon
+        self._open = grant, carrier
+        return carrier.carry(grant), partial(self._repeat, grant, carrier)
+
+    def _repeat(self, grant: Grant, carrier: Carrier) -> None:
+        """The acknowledgement may have gone to another node, which ignores its credit."""
+        if self._open == (grant, carrier) and not grant.is_ending:
+            carrier.give(grant)
+
+    def _refresh(self) -> None:
+        self._is_due = False
+        if self._open:
+            self._hurry_if_outdated(*self._open)
+        elif not self.workers:
+            self.receiver.remove(self)
+        elif (carrier := self.receiver.carrier) and (grant := self._next_grant(carrier) or self._description(carrier)):
+            self._has_grown = False
+            self._open = grant, carrier
+            carrier.give(grant)
+
+    def _description(self, carrier: Carrier) -> Grant | None:
+        """A full pool names its new queues in a grant that skips them all, so that the console knows their consumer."""
+        if not (self._has_grown and self.is_shared) or carrier.is_per_queue:
+            return None
+        if not (queues := [it._entry for it in self.workers if not it._stopping.is_set()]):
+            return None
+        self._number += 1
+        self._granted = []
+        return Grant(self.id, self._number, 1, queues, {}, self._resume, concurrency=self.concurrency, is_ending=True)
+
+    def _resume(self, _grant: Grant, _result: Result) -> None:
+        self._open = None
+        self.refresh_soon()
+
+    def _hurry_if_outdated(self, grant: Grant, carrier: Carrier) -> None:
+        stops = [it._stopping.is_set() for it in self._granted]
+        skips_one = len(self._granted) < len(self.workers) and any(
+            it.queue not in grant.limits and it._room() for it in self.workers
+        )
+        if (any(stops) or skips_one) and not grant.is_ending:
+            grant.is_ending = True
+            carrier.hurry(grant, all(stops))
+
+    def _next_grant(self, carrier: Carrier) -> Grant | None:
+        free = self.concurrency - sum(it._busy() for it in (*self.workers, *self._lingering))
+        free -= self.unready()  # read last, since a slot becomes unready before its run ends
+        if free <= 0 or self._is_paused:
+            return None
+        # Only a pool of one queue can have a handler of lists.
+        rooms = {it: min(min(room, free) * it._size, POLL_MAX) for it in self.workers if (room := it._room())}
+        active = [it for it in self.workers if it in rooms or not it._stopping.is_set()]
+        if active != self._active:
+            self._active, self._queues = active, [it._entry for it in active]
+        takes_turns = carrier.is_per_queue and len(active) > 1
+        if takes_turns:
+            rooms = self._turns.choose(rooms)
+        if not rooms:
+            return None
+        self._number += 1
+        self._granted = list(rooms)
+        most = min(sum(rooms.values()), max(free, *rooms.values()), POLL_MAX)
+        limits = {worker.queue: room for worker, room in rooms.items()}
+        size = self.concurrency if self.is_shared else None
+        return Grant(
+            self.id, self._number, most, self._queues, limits, self._take, may_wait=not takes_turns, concurrency=size
+        )
+
+    def _take(self, grant: Grant, result: Result) -> None:
+        self._open, granted, self._granted = None, self._granted, []
+        self.refresh_soon()
+        self.has_been_served |= grant.is_accepted or result.shows_success()
+        is_for_all = not result.outcomes or grant.is_accepted or grant.is_ending
+        count = sum(
+            it._take(grant, result)
+            for it in granted
+            if is_for_all or it.queue in result.outcomes or it._stopping.is_set()
+        )
+        if not grant.may_wait:
+            self._take_turn(granted[0], count, now() - grant.sent)
+        elif result.is_answer and not (count or grant.is_ending) and all(it._room() for it in granted):
+            self._pause(grant.sent + _EMPTY_SECONDS - now())
+
+    def _take_turn(self, worker: M, count: int, took: float) -> None:
+        """An empty queue rests for long enough that all others get their turn, however many are empty."""
+        if count:
+            self._turns.charge(worker, count)
+        else:
+            rest = len(self.workers) * max(_REST_SECONDS_PER_QUEUE, 2 * took)
+            worker._pause(min(max(rest, _REST_SECONDS[0]), _REST_SECONDS[1]))
+
+    def _pause(self, seconds: float) -> None:
+        self._is_paused = seconds > 0
+        if self._is_paused:
+            self.receiver.loop.later(seconds, partial(self._pause, 0))
+        else:
+            self.refresh_soon()
+
+
+class _Turns(Generic[M]):
+    """Chooses the queue to poll, if the node cannot: by priority, and then by weight (stride scheduling)."""
+
+    def __init__(self) -> None:
+        self._passes: dict[M, float] = {}
+        self._floors: dict[int, float] = {}
+        """The latest pass of each priority. A queue saves up no turns while it is empty."""
+
+    def choose(self, rooms: dict[M, int]) -> dict[M, int]:
+        if not rooms:
+            return {}
+        worker = min(rooms, key=lambda it: (-it._priority, self._pass_of(it)))
+        return {worker: rooms[worker]}
+
+    def charge(self, worker: M, count: int) -> None:
+        self._floors[worker._priority] = self._pass_of(worker)
+        self._passes[worker] = self._floors[worker._priority] + count / worker._weight
+
+    def forget(self, worker: M) -> None:
+        self._passes.pop(worker, None)
+
+    def _pass_of(self, worker: M) -> float:
+        return max(self._passes.get(worker, 0), self._floors.get(worker._priority, 0))

@@ -1,0 +1,1 @@
+"""Jobs, joins and schedules."""

@@ -1,0 +1,1 @@
+"""Locks, and the leases that messages have too."""

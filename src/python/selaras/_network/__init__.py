@@ -1,0 +1,1 @@
+"""The connections to one node: its link, and HTTP."""

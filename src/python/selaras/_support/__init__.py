@@ -1,0 +1,1 @@
+"""The clock, threads and background work, which all other subjects use."""

@@ -1,0 +1,1 @@
+"""Runs handlers, and settles their messages."""
