@@ -47,5 +47,7 @@ export interface ScheduleDefinition extends Pick<MessageOptions, "key" | "priori
   skipWhileOpen?: boolean;
   /** Makes each run a job, with a state and a result. */
   job?: boolean;
+  /** Skips a run while a job with this unique name is unfinished, and lets submitted ones join a run. Needs `job`. */
+  uniqueName?: string;
   paused?: boolean;
 }

@@ -54,4 +54,5 @@ class ScheduleDefinition(TypedDict, total=False):
     missed_after_ms: int
     skip_while_open: bool
     job: bool
+    unique_name: str
     paused: bool

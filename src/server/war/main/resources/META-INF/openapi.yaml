@@ -4754,6 +4754,7 @@ components:
         missed_after_ms: {type: integer, format: int64, minimum: 1000, default: 60000, description: how late a run must be to count as missed}
         skip_while_open: {type: boolean, default: false, description: whether a run is skipped while the latest message is still in its queue}
         job: {type: boolean, default: false, description: whether each run is a job; needs a queue}
+        unique_name: {type: string, maxLength: 256, description: "makes each run a unique job with this name, which is skipped while another job holds the name; needs job"}
         paused: {type: boolean, description: "missing to leave the schedule paused or running, as it is"}
     Schedule:
       type: object
@@ -4776,6 +4777,7 @@ components:
         missed_after_ms: {type: integer, format: int64}
         skip_while_open: {type: boolean}
         job: {type: boolean, enum: [true]}
+        unique_name: {$ref: "#/components/schemas/Name"}
         paused: {type: boolean}
         next_at: {type: integer, format: int64, description: omitted while it is paused}
         last_at: {type: integer, format: int64, description: the time of the latest message}

@@ -50,4 +50,10 @@ public @interface ScheduledMessage {
 
   /** Whether each run is a job, whose result is the method's return value. Requires 0.8 nodes. */
   boolean job() default false;
+
+  /**
+   * Makes each run a unique job with this name, so that it does not overlap one that is submitted
+   * with the same name. Requires 0.11 nodes.
+   */
+  String uniqueName() default "";
 }

@@ -109,10 +109,12 @@ final class WorkerDeclarations {
             ? ScheduleSpec.every(DurationStyle.detectAndParse(every))
             : ScheduleSpec.cron(cron, ZoneId.of(text(given.zone())));
     String name = text(given.name());
+    String uniqueName = text(given.uniqueName());
+    ScheduleSpec runs = given.job() ? times.asJob() : times;
     return Optional.of(
         new NamedSchedule(
             name.isEmpty() ? queue : name,
-            (given.job() ? times.asJob() : times)
+            (uniqueName.isEmpty() ? runs : runs.asUniqueJob(uniqueName))
                 .toQueue(queue)
                 .withMessage(new ScheduleSpec.JsonText(text(given.message())))
                 .withMissed(given.missed())

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import selaras.queue.HiddenQueue;
+import selaras.queue.MessageTerms;
 import selaras.queue.NewMessage;
 import selaras.queue.property.MessageProperty;
 import selaras.queue.property.PropertyType;
@@ -12,7 +14,8 @@ import selaras.queue.property.PropertyType;
 /**
  * All that is declared of a schedule.
  *
- * @param message the message of each time, without a delay, a name or a deduplication id
+ * @param message the message of each time, without a delay or a deduplication id, and with a name
+ *     only if it is a unique job
  * @param missed what becomes of times that are late by more than {@code missedAfter}
  * @param skipsWhileOpen whether a time is skipped while the latest message is still in its queue
  * @param startsJobs whether each message is a job
@@ -49,6 +52,21 @@ public record ScheduleDefinition(
     SKIP
   }
 
+  /** Returns a message whose runs join an unfinished job with this name, and can be joined. */
+  public static NewMessage unique(NewMessage message, Optional<String> name) {
+    var untilFinished = new MessageTerms.Uniqueness(false, false);
+    return message.withTerms(message.terms().named(name).unique(name.map(any -> untilFinished)));
+  }
+
+  public Optional<String> uniqueName() {
+    return message.terms().name();
+  }
+
+  /** Returns what selects the partition of each message. */
+  public Optional<String> place() {
+    return message.key().or(this::uniqueName);
+  }
+
   /** Returns the message of one time. */
   public NewMessage messageAt(String schedule, long time) {
     Map<String, MessageProperty> properties = new LinkedHashMap<>(message.properties());
@@ -66,6 +84,6 @@ public record ScheduleDefinition(
     return timing.equals(other.timing)
         && destination.equals(other.destination)
         && startsJobs == other.startsJobs
-        && message.key().equals(other.message.key());
+        && place().equals(other.place());
   }
 }

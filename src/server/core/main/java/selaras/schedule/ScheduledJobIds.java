@@ -36,13 +36,10 @@ public final class ScheduledJobIds {
 
   private static String id(Schedule schedule, String label, String run) {
     return id(
-        schedule.name(),
-        schedule.definition().message().key(),
-        label,
-        schedule.state().series() + run);
+        schedule.name(), schedule.definition().place(), label, schedule.state().series() + run);
   }
 
-  /** The key selects the partition, and ends at the id's last closing brace. */
+  /** The key or unique name selects the partition, and ends at the id's last closing brace. */
   private static String prefix(String schedule, Optional<String> key) {
     return key.map(it -> "{" + it + "}" + schedule.replace('}', '_')).orElse(schedule);
   }

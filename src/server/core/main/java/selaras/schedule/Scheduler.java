@@ -168,6 +168,8 @@ public final class Scheduler implements AutoCloseable {
                 switch (outcome) {
                   case ProduceOutcome.Produced it ->
                       moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+                  case ProduceOutcome.Duplicate it when joinsAnother(it, job) ->
+                      moved(schedule, onward.withSkipped(due.time()));
                   case ProduceOutcome.Duplicate it ->
                       moved(schedule, onward.withSent(due.time(), it.messageId(), job));
                   default -> refused(schedule, describe(outcome));
@@ -177,6 +179,10 @@ public final class Scheduler implements AutoCloseable {
                 Futures.causeOf(failure) instanceof RequestSupersededException
                     ? CompletableFuture.completedFuture(moved(schedule, onward))
                     : CompletableFuture.failedFuture(failure));
+  }
+
+  private static boolean joinsAnother(ProduceOutcome.Duplicate outcome, Optional<LastJob> job) {
+    return outcome.joinedJobId().isPresent() && !outcome.joinedJobId().equals(job.map(LastJob::id));
   }
 
   private boolean isHeldUp(Schedule schedule) {

@@ -206,7 +206,9 @@ public final class Schedules {
         throw new StoreUnavailableException(e.getMessage(), true, e);
       }
     }
-    return new ManualRun(outcome, job.map(LastJob::id));
+    Optional<String> joined =
+        outcome instanceof ProduceOutcome.Duplicate it ? it.joinedJobId() : Optional.empty();
+    return new ManualRun(outcome, joined.or(() -> job.map(LastJob::id)));
   }
 
   /** Records a message, unless the schedule has been replaced or has recorded a later one. */

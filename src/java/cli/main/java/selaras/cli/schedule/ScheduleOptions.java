@@ -51,6 +51,12 @@ final class ScheduleOptions {
   @Option(names = "--job", description = "Makes each run a job, with a state and a result.")
   boolean startsJobs;
 
+  @Option(
+      names = "--unique-name",
+      paramLabel = "NAME",
+      description = "Makes each run a unique job, which is skipped while another has this name.")
+  String uniqueName;
+
   @Mixin final ContentOptions content = new ContentOptions();
 
   /** Returns the definition as the API takes it. */
@@ -78,8 +84,10 @@ final class ScheduleOptions {
             "missed_after_ms",
             missedAfter,
             "skip_while_open",
-            skipsWhileOpen);
-    if (startsJobs) {
+            skipsWhileOpen,
+            "unique_name",
+            uniqueName);
+    if (startsJobs || uniqueName != null) {
       definition.addProperty("job", true);
     }
     definition.asMap().putAll(content.entry(message, "the message").asMap());

@@ -32,7 +32,8 @@ final class ScheduleBodies {
           "missed",
           "missed_after_ms",
           "skip_while_open",
-          "job");
+          "job",
+          "unique_name");
 
   private static final Gson STRICT = new GsonBuilder().setStrictness(Strictness.STRICT).create();
 

@@ -106,6 +106,14 @@ public record ScheduleSpec(
     return with("job", true);
   }
 
+  /**
+   * Makes each run a unique job with this name. A run is skipped while another job holds the name,
+   * and a job that is submitted with it joins a run. Requires a queue, and 0.11 nodes.
+   */
+  public ScheduleSpec asUniqueJob(String name) {
+    return asJob().with("unique_name", name);
+  }
+
   private ScheduleSpec with(String member, Object value) {
     Map<String, Object> changed = new HashMap<>(members);
     changed.put(member, value);

@@ -19,6 +19,7 @@ import selaras.schedule.Timing;
  * @param cron null for an interval, like the zone
  * @param key null for none
  * @param startsJobs null unless it is true, which keeps the format of 0.7
+ * @param uniqueName null for none, which keeps the format of 0.10
  */
 record StoredDefinition(
     String cron,
@@ -34,7 +35,8 @@ record StoredDefinition(
     String missed,
     long missedAfterMs,
     boolean skipsWhileOpen,
-    Boolean startsJobs) {
+    Boolean startsJobs,
+    String uniqueName) {
   record StoredProperty(String name, String type, String text, String label) {
     static StoredProperty of(Map.Entry<String, MessageProperty> named) {
       MessageProperty it = named.getValue();
@@ -63,20 +65,23 @@ record StoredDefinition(
         definition.missed().name(),
         definition.missedAfter().toMillis(),
         definition.skipsWhileOpen(),
-        definition.startsJobs() ? true : null);
+        definition.startsJobs() ? true : null,
+        definition.uniqueName().orElse(null));
   }
 
   ScheduleDefinition definition() {
     Map<String, MessageProperty> byName = new LinkedHashMap<>();
     properties.forEach(it -> byName.put(it.name(), it.property()));
+    NewMessage message =
+        new NewMessage(body, Optional.ofNullable(key), Duration.ZERO, Optional.empty())
+            .withProperties(byName)
+            .withTerms(MessageTerms.of(priority, Duration.ofMillis(ttlMs)));
     return new ScheduleDefinition(
         cron == null
             ? new Timing.Every(Duration.ofMillis(everyMs))
             : new Timing.Cron(cron, ZoneId.of(zone)),
         new ScheduleDefinition.Destination(destination, isTopic),
-        new NewMessage(body, Optional.ofNullable(key), Duration.ZERO, Optional.empty())
-            .withProperties(byName)
-            .withTerms(MessageTerms.of(priority, Duration.ofMillis(ttlMs))),
+        ScheduleDefinition.unique(message, Optional.ofNullable(uniqueName)),
         ScheduleDefinition.Missed.valueOf(missed),
         Duration.ofMillis(missedAfterMs),
         skipsWhileOpen,

@@ -20,6 +20,8 @@ import selaras.schedule.ScheduleState;
 import selaras.schedule.ScheduledJobIds;
 import selaras.schedule.Timetables;
 import selaras.schedule.Timing;
+import selaras.store.UpgradeGate;
+import selaras.store.UpgradeLevel;
 import selaras.temporary.TemporaryName;
 import selaras.temporary.TemporaryRefusedException;
 import selaras.web.http.Body;
@@ -35,7 +37,7 @@ import selaras.web.queue.MessageTemplates;
 class ScheduleJson {
   /** The members that {@link #definition} reads. */
   static final String MEMBERS =
-      "cron zone every_ms queue topic missed missed_after_ms skip_while_open job "
+      "cron zone every_ms queue topic missed missed_after_ms skip_while_open job unique_name "
           + MessageTemplates.MEMBERS;
 
   private static final Duration MAX_MISSED_AFTER = Duration.ofDays(366);
@@ -43,6 +45,7 @@ class ScheduleJson {
   @Inject private MessageTemplates messages;
   @Inject private Timetables timetables;
   @Inject private RequestLimits limits;
+  @Inject private UpgradeGate upgrade;
 
   ScheduleDefinition definition(Body body) {
     ScheduleDefinition.Destination destination = destination(body);
@@ -55,12 +58,23 @@ class ScheduleJson {
     return new ScheduleDefinition(
         timing(body),
         destination,
-        message(body),
+        ScheduleDefinition.unique(message(body), uniqueName(body)),
         ScheduleDefinition.Missed.valueOf(missed.toUpperCase(Locale.ROOT)),
         time(body, "missed_after_ms", MAX_MISSED_AFTER)
             .orElse(ScheduleDefinition.DEFAULT_MISSED_AFTER),
         skipsWhileOpen,
         startsJobs(body, destination));
+  }
+
+  private Optional<String> uniqueName(Body body) {
+    Optional<String> name = body.optionalName("unique_name");
+    if (name.isPresent()) {
+      if (!body.flag("job")) {
+        throw Problem.badMember("unique_name", "only a job can be unique, so it needs job");
+      }
+      upgrade.require(UpgradeLevel.RELEASE_0_11, "schedules with a unique name");
+    }
+    return name;
   }
 
   private boolean startsJobs(Body body, ScheduleDefinition.Destination destination) {
@@ -69,13 +83,14 @@ class ScheduleJson {
     } else if (destination.isTopic()) {
       throw Problem.badMember("job", "needs a queue; a topic has no jobs");
     }
-    int excess =
-        ScheduledJobIds.maxLength(body.call().name(), body.optionalName("key"))
-            - limits.nameChars();
+    Optional<String> place = body.optionalName("key").or(() -> body.optionalName("unique_name"));
+    int excess = ScheduledJobIds.maxLength(body.call().name(), place) - limits.nameChars();
     if (excess > 0) {
       throw Problem.badMember(
           "job",
-          "job ids contain the schedule's name and key; shorten them by " + excess + " characters");
+          "job ids contain the schedule's name and its key or unique name; shorten them by "
+              + excess
+              + " characters");
     }
     return true;
   }
@@ -200,6 +215,7 @@ class ScheduleJson {
         .with("missed_after_ms", definition.missedAfter().toMillis())
         .with("skip_while_open", definition.skipsWhileOpen())
         .withFlag("job", definition.startsJobs())
+        .with("unique_name", definition.uniqueName().orElse(null))
         .with("warning", timetables.warning(definition.timing()).orElse(null));
   }
 }

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import selaras.client.Selaras;
 import selaras.client.http.Target;
+import selaras.client.job.JobOptions;
 import selaras.client.queue.ReceivedMessage;
 import selaras.client.schedule.ManagedSchedules;
 import selaras.client.schedule.MissedTimes;
@@ -48,6 +49,26 @@ final class ClientSchedulesIT {
 
       schedules.delete(name);
       assertThat(schedules.get(name)).isEmpty();
+    }
+  }
+
+  @Test
+  void uniqueRun_andASubmittedJobWithItsName_joinEachOther() {
+    String name = "prices/" + UUID.randomUUID();
+    ScheduleSpec spec =
+        ScheduleSpec.cron("0 0 29 2 *", ZoneId.of("UTC")).toQueue(name).asUniqueJob("import");
+    JobOptions unique = JobOptions.uniqueUntilFinished("import");
+    try (Selaras selaras = TestCluster.shared().connect()) {
+      ManagedSchedules schedules = selaras.schedules();
+      schedules.declare(name, schedules.declare(name, spec).spec());
+
+      String run = schedules.runNow(name);
+      assertThat(selaras.submit(name, 1, unique).id()).isEqualTo(run);
+      selaras.job(name, run).cancel();
+      String submitted = selaras.submit(name, 2, unique).id();
+
+      assertThat(schedules.runNow(name)).isEqualTo(submitted).isNotEqualTo(run);
+      schedules.delete(name);
     }
   }
 

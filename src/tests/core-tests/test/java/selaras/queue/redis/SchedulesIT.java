@@ -423,6 +423,31 @@ class SchedulesIT extends QueueOnOneNode {
   }
 
   @Test
+  void uniqueRun_isSkippedWhileAnotherJobHasItsName() {
+    queues.define(orders, Sent.roomy(4, Ordering.FIFO));
+    var unique =
+        new ScheduleDefinition(
+            new Timing.Every(DAY),
+            new Destination(orders, false),
+            ScheduleDefinition.unique(Sent.with("1", "", 7, DAY), Optional.of("prices")),
+            Missed.ALL,
+            DAY,
+            false,
+            true);
+    declare(unique);
+    assertThat(current().definition()).isEqualTo(unique);
+    Optional<String> manual = schedules.runNow("daily", Optional.empty()).orElseThrow().jobId();
+    List<Long> due = fallBehind(2);
+
+    catchUp(store);
+
+    assertThat(current().state().history().skippedAt()).isEqualTo(due.getLast());
+    assertThat(current().state().lastJob().map(LastJob::id)).isEqualTo(manual);
+    assertThat(schedules.runNow("daily", Optional.empty()).orElseThrow().jobId()).isEqualTo(manual);
+    assertThat(queues.consume(orders, 10, Sent.HOUR)).hasSize(1);
+  }
+
+  @Test
   void outcomeOfTheLastJob_isStoredInTheSchedule_evenWhileItIsPaused() {
     declare(dailyJob(""));
     fallBehind(1);
