@@ -3,7 +3,7 @@ import os
 import threading
 
 import pytest
-from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem
+from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem, running_node
 
 from selaras import Selaras
 from selaras._delivery.grants import parse_results
@@ -86,7 +86,8 @@ def test_subscription_that_the_node_ends_is_opened_again_without_a_withdrawal(no
     assert (node.withdrawals, caplog.text) == ([], "")
 
 
-def test_503_withdraws_only_its_queue_and_ends_the_subscription_cleanly(node, client):
+def test_503_withdraws_and_pauses_only_its_queue(node, client, monkeypatch):
+    monkeypatch.setattr("selaras._delivery.receiver.backoff", lambda _: 3600)
     node.on("/queue/consume/a", problem(503, "redis unavailable"), Backlog("a", 1))
     node.on("/queue/consume/b", Backlog("b", 1))
     pool, handled = client.pool(concurrency=2), []
@@ -94,7 +95,15 @@ def test_503_withdraws_only_its_queue_and_ends_the_subscription_cleanly(node, cl
         pool.worker(queue, handled.append)
     eventually(lambda: len(handled) == 2)
     assert (len(node.withdrawals), node.links[0].cancels) == (1, [])
-    assert node.subscriptions[0].is_over
+
+
+def test_503_of_a_queue_moves_the_subscription_to_another_node(node):
+    with running_node() as other, Selaras([node.address, other.address], timeout=20) as client:
+        client._transport._usual = 0
+        node.on(CONSUME, problem(503, "redis unavailable"))
+        other.on(CONSUME, Backlog("q", 1))
+        client.worker("q", id)
+        eventually(lambda: other.bodies(ACK) and node.subscriptions[0].is_over)
 
 
 def test_refused_subscription_gives_way_to_polls_and_is_tried_again(node, client, skip_time):

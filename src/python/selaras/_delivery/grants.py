@@ -86,6 +86,8 @@ class Surroundings:
     loop: Loop
     on_trouble: Callable[[Carrier, bool], None]
     """Is told of a carrier that takes no more grants, and whether its node has refused subscriptions."""
+    on_doubt: Callable[[], None]
+    """Is told that one queue has failed. The others go on, but another node may now be the best."""
 
 
 class Carrier(ABC):
@@ -98,6 +100,7 @@ class Carrier(ABC):
         self.way = way
         self._loop = surroundings.loop
         self._on_trouble = surroundings.on_trouble
+        self._on_doubt = surroundings.on_doubt
 
     @abstractmethod
     def give(self, grant: Grant) -> None: ...
@@ -120,12 +123,12 @@ class Carrier(ABC):
     def retire(self) -> None:  # noqa: B027
         """No more grants follow."""
 
-    def _judge(self, outcome: Response | NoResponse) -> None:
+    def _failure_of(self, outcome: Response | NoResponse, is_of_queue: bool = False) -> SelarasError:
         if self.way.judge(outcome):
-            self._on_trouble(self, False)
-
-    def _failure_of(self, outcome: Response | NoResponse) -> SelarasError:
-        self._judge(outcome)
+            if isinstance(outcome, Response) and (is_of_queue or self.is_per_queue):
+                self._on_doubt()
+            else:
+                self._on_trouble(self, False)
         if isinstance(outcome, NoResponse):
             return self.way.failure_of(outcome)
         is_open = outcome.status >= 500 and outcome.body.get("may_have_been_applied", True)
@@ -139,7 +142,9 @@ class Carrier(ABC):
             if status < 300:
                 outcomes[queue] = body
             else:
-                failure = outcomes[queue] = self._failure_of(Response(status, body, pauses.get(queue, 0)))
+                failure = outcomes[queue] = self._failure_of(
+                    Response(status, body, pauses.get(queue, 0)), is_of_queue=True
+                )
                 failure.may_have_been_applied |= status >= 500
         return Result(outcomes, True, result.get("waited_ms", 0) / 1000, pauses)
 

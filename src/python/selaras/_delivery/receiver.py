@@ -95,7 +95,7 @@ class Receiver:
         if old and (old.way.node, old.way.link, old.is_per_queue) == (way.node, way.link, is_per_queue):
             old.way = way
             return
-        surroundings = Surroundings(self.loop, self._note_trouble)
+        surroundings = Surroundings(self.loop, self._note_trouble, self._find_way)
         if is_per_queue:
             self._replace(QueuePolls(way, surroundings))
         else:
