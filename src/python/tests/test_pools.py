@@ -200,3 +200,11 @@ def test_queue_that_rejoins_a_full_pool_is_named_once(node, client):
     named = weights()
     gate.passes.release()
     assert named == [2]
+
+
+def test_pool_has_a_limit_of_queues(client, monkeypatch):
+    monkeypatch.setattr("selaras._workers.pool.QUEUES_MAX", 1)
+    pool = client.pool(concurrency=1)
+    pool.worker("a", id)
+    with pytest.raises(ValueError, match="limited to 1 queues"):
+        pool.worker("b", id)

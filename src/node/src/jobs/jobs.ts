@@ -9,6 +9,7 @@ import { backoff, now, onAbort, sleep, within } from "../support/time";
 import { type Call, Slots, type Transport } from "../transport/transport";
 import { checkOptions, type Fence, fenceMember, millis, segment } from "../values";
 
+const ID_MAX_CHARS = 256;
 const WAIT_MS = 60_000;
 const TURN_MS = 5000;
 const CROWDED_TURN_MS = 500;
@@ -63,12 +64,16 @@ export interface JobRecord extends Pick<JobStatus, "queue" | "state" | "reason" 
   ended_at?: number;
   rerun_of?: string;
   rerun_as?: string;
+  duplicate_of?: string;
   first_run?: Pick<JobRecord, "job_id" | "created_at" | "part_of">;
   join?: { sealed: boolean };
   part_of?: { queue: string; job_id: string }[];
 }
 
-/** The handle of a job. R is the type of its result, which nothing checks. */
+/**
+ * The handle of a job. If that is unique and has joined another, the handle acts on the other job. R is the type of its
+ * result, which nothing checks.
+ */
 export class Job<R = unknown> implements JobName {
   readonly queue: string;
   readonly id: string;
@@ -94,8 +99,7 @@ export class Job<R = unknown> implements JobName {
 
   /** Rejects with a ProblemError of the status 404 if the job is unknown, or its record has ended. */
   async status(): Promise<JobStatus<R>> {
-    await this.stored();
-    return statusOf(await this.#jobs.ask({ method: "GET", path: pathOf("job", this) }));
+    return statusOf(await this.#ask("GET"));
   }
 
   /** Returns the status when the job has ended in any way. Rejects with a JobTimeoutError if that takes too long. */
@@ -114,23 +118,30 @@ export class Job<R = unknown> implements JobName {
 
   /** Ends a waiting job, or asks the handler of a running one to stop. Returns the state afterwards. */
   async cancel(): Promise<JobState> {
-    await this.stored();
-    return (await this.#jobs.ask({ method: "POST", path: `${pathOf("job", this)}/cancel` })).state;
+    return (await this.#ask("POST", "/cancel")).state;
   }
 
   /** Runs a failed job again as a new job, or repairs a join. Repeating the call returns the same rerun. */
-  rerun(): Promise<Job<R>> {
-    return this.#otherRun("POST", "/rerun");
+  async rerun(): Promise<Job<R>> {
+    try {
+      return this.#jobs.stored(this.queue, await this.#ask<Outcome>("POST", "/rerun"));
+    } catch (refusal) {
+      const id = isRefusal(refusal, 409) ? (await this.#ask("GET")).job_id : this.id;
+      if (id === this.id) throw refusal;
+      return new Job<R>(this.#jobs, { queue: this.queue, id }).rerun();
+    }
   }
 
   /** Looks up the newest rerun of this job. Without one, that is the job itself. */
-  latest(): Promise<Job<R>> {
-    return this.#otherRun("GET", "?latest=true");
+  async latest(): Promise<Job<R>> {
+    return this.#jobs.stored(this.queue, await this.#ask<Outcome>("GET", "?latest=true"));
   }
 
-  async #otherRun(method: string, rest: string): Promise<Job<R>> {
+  async #ask<T = JobRecord>(method: string, rest = ""): Promise<T> {
     await this.stored();
-    return this.#jobs.stored(this.queue, await this.#jobs.ask<Outcome>({ method, path: pathOf("job", this) + rest }));
+    const answer = await this.#jobs.ask<T & { duplicate_of?: string }>({ method, path: pathOf("job", this) + rest });
+    const id = answer.duplicate_of;
+    return id === undefined ? answer : new Job(this.#jobs, { queue: this.queue, id }).#ask(method, rest);
   }
 
   /** @internal */
@@ -190,7 +201,12 @@ export class Jobs {
       await awaitStoring(job, timeoutMs, signal);
       for (let failures = 0; ;) {
         const lane = await this.awaitTurn(number, end, signal);
-        const status = await this.takeTurn<R>(job, end, signal).finally(() => lane.leave());
+        const record = await this.takeTurn(job, end, signal).finally(() => lane.leave());
+        if (record?.duplicate_of !== undefined) {
+          job = new Job(this, { queue: job.queue, id: record.duplicate_of });
+          continue;
+        }
+        const status = record && statusOf<R>(record);
         if (status?.ended) return status;
         if (status && now() + 1 >= end) {
           throw new JobTimeoutError(
@@ -230,24 +246,14 @@ export class Jobs {
   }
 
   /** Returns nothing if the node has failed, and time is left for another. */
-  private async takeTurn<R>(job: JobName, end: number, signal: AbortSignal): Promise<JobStatus<R> | undefined> {
+  private async takeTurn(job: JobName, end: number, signal: AbortSignal): Promise<JobRecord | undefined> {
     const waitMs = Math.max(0, Math.ceil(Math.min(this.waits > CROWD ? CROWDED_TURN_MS : TURN_MS, end - now())));
     try {
       const [path, timeoutMs] = [
         `${pathOf("job", job)}?wait_ms=${waitMs}`,
         Math.min(this.transport.timeoutMs, ANSWER_MS),
       ];
-      return statusOf(
-        await this.ask({
-          method: "GET",
-          path,
-          waitMs,
-          timeoutMs,
-          once: waitMs > 0,
-          isUrgent: true,
-          signal,
-        }),
-      );
+      return await this.ask({ method: "GET", path, waitMs, timeoutMs, once: waitMs > 0, isUrgent: true, signal });
     } catch (failure) {
       signal.throwIfAborted();
       if (waitMs && (failure instanceof UnavailableError || isRefusal(failure, 429))) return undefined;
@@ -266,10 +272,14 @@ export function pathOf(kind: "job" | "join", { queue, id }: JobName): string {
   return `/${kind}/${segment(queue)}/${segment(id)}`;
 }
 
-/** @internal The id chooses the partition, so it begins with what chooses that of the message. */
-export function placed({ key, name }: JobOptions, id: string): string {
+/**
+ * @internal The id chooses the partition, so it begins with what chooses that of the message. That is left out unless
+ * it fits with `spare` more characters, which only a queue with several partitions refuses.
+ */
+export function placed({ key, name }: JobOptions, id: string, spare = 0): string {
   const place = key ?? name;
-  return place ? `{${place}}${id}` : id;
+  const whole = `{${place}}${id}`;
+  return place && whole.length + spare <= ID_MAX_CHARS ? whole : id;
 }
 
 async function awaitStoring(job: Job, timeoutMs: number, signal: AbortSignal): Promise<void> {

@@ -152,7 +152,7 @@ async function create(jobs: Jobs, options: JoinOptions): Promise<Join> {
   if (then === undefined && (message !== undefined || Object.keys(terms).length)) {
     throw new TypeError("the message of a join and its options need `then`");
   }
-  const name = { queue: (then ?? queue)!, id: joinId ?? placed(terms, randomUUID()) };
+  const name = { queue: (then ?? queue)!, id: joinId ?? placed(terms, randomUUID(), ":then".length) };
   const path = pathOf("join", name);
   const hasPlace = name.id.startsWith("{") && name.id.lastIndexOf("}") > 1;
   const lastStep = then === undefined ? undefined : hasPlace ? `${name.id}:then` : `{${name.id}}then`;

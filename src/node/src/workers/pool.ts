@@ -12,6 +12,7 @@ import {
 } from "./worker";
 
 const RANK_MAX = 1000;
+const QUEUES_MAX = 1000;
 
 export interface PoolOptions {
   /** The number of handlers at a time, for all queues together. */
@@ -35,7 +36,7 @@ export type WorkerStarter = <T>(
   options: PoolWorkerOptions,
 ) => Worker<T>;
 
-/** Workers of several queues that share one limit. A message is taken only when a slot is free for it. */
+/** Workers of up to 1,000 queues that share one limit. A message is taken only when a slot is free for it. */
 export class Pool {
   readonly #dispatcher: Dispatcher;
   readonly #start: WorkerStarter;
@@ -58,6 +59,7 @@ export class Pool {
     checkOptions(options, "priority", "weight", ...WORKER_OPTIONS);
     if (this.#isClosed) throw new TypeError("the pool is closed");
     if (this.#dispatcher.has(queue)) throw new TypeError(`the pool already has a worker of "${queue}"`);
+    if (this.#workers.size >= QUEUES_MAX) throw new RangeError(`a pool is limited to ${QUEUES_MAX} queues`);
     const { slots } = this.#dispatcher;
     const worker = this.#start<T>(
       this.#dispatcher,

@@ -8,6 +8,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 
 from .._tasks.kinds import Kind
+from .._workers.pool import QUEUES_MAX
 from .application import UsageError
 
 
@@ -40,6 +41,8 @@ def select(kinds: dict[str, Kind], options: Namespace) -> list[Kind]:
     names = _matching(kinds, options.queues) - _matching(kinds, options.exclude)
     if not names:
         raise UsageError("no queues are left to serve")
+    if len(names) > QUEUES_MAX:
+        raise UsageError(f"a worker is limited to {QUEUES_MAX} queues; divide these {len(names)} with --queues")
     return [kinds[name] for name in sorted(names)]
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Literal, TypeAlias
 
-from .._errors import JobFailedError, JobTimeoutError, SelarasError, UnavailableError, may_pass
+from .._errors import JobFailedError, JobTimeoutError, ProblemError, SelarasError, UnavailableError, may_pass
 from .._messages.messages import Outgoing
 from .._messages.sender import Send, Sender, outgoing
 from .._support.pending import Pending
@@ -29,6 +29,7 @@ _CROWD = 32
 """More waits of tasks than this take short turns, since they share a limited number of threads."""
 _NEWEST = 16
 _ANSWER_SECONDS = 3
+_ID_MAX_CHARS = 256
 
 
 @dataclass(frozen=True)
@@ -87,7 +88,7 @@ class NamedJob:
 
 
 class Job(NamedJob):
-    """The handle of a job."""
+    """The handle of a job. If that is unique and has joined another, the handle acts on the other job."""
 
     def __init__(
         self, jobs: Jobs, queue: str, job_id: str, duplicate: bool | None = False, store: Store | None = None
@@ -117,7 +118,12 @@ class Job(NamedJob):
 
     def rerun(self) -> Job:
         """Runs a failed job again as a new job, or repairs a join. Repeating the call returns the same rerun."""
-        return self._jobs.stored(self.queue, self._ask("POST", "/rerun"))
+        try:
+            return self._jobs.stored(self.queue, self._ask("POST", "/rerun"))
+        except ProblemError as refusal:
+            if refusal.status != 409 or (joined := self._ask("GET")["job_id"]) == self.id:
+                raise
+        return Job(self._jobs, self.queue, joined).rerun()
 
     def latest(self) -> Job:
         """Looks up the newest rerun of this job. Without one, that is the job itself."""
@@ -125,7 +131,11 @@ class Job(NamedJob):
 
     def _ask(self, method: str, rest: str = "") -> dict[str, Any]:
         self._await_storing()
-        return self._jobs.transport.send(Call(method, path_of("job", self) + rest, needs_id=False))
+        answer = self._jobs.transport.send(Call(method, path_of("job", self) + rest, needs_id=False))
+        return joined._ask(method, rest) if (joined := self._joined_in(answer)) else answer
+
+    def _joined_in(self, answer: dict[str, Any]) -> Job | None:
+        return Job(self._jobs, self.queue, answer["duplicate_of"]) if "duplicate_of" in answer else None
 
 
 class Wait:
@@ -175,7 +185,7 @@ class Wait:
         call = Call("GET", path, wait=wait, needs_id=False, once=wait > 0)
         transport = self._jobs.transport
         try:
-            status = status_of(transport.send(call, min(transport.timeout, _ANSWER_SECONDS), self._ended))
+            answer = transport.send(call, min(transport.timeout, _ANSWER_SECONDS), self._ended)
         except SelarasError as failure:
             if not wait or not may_pass(failure):
                 raise
@@ -183,7 +193,10 @@ class Wait:
             self._ended.sleep(min(backoff(self._failures), self._end - now()))
             return None
         self._failures = 0
-        if status.ended:
+        if joined := self._job._joined_in(answer):
+            self._job = joined
+            return None
+        if (status := status_of(answer)).ended:
             return status
         if now() >= self._end:
             raise JobTimeoutError(f"{_name_of(status)} is still {status.state} after {self._seconds:g} seconds")
@@ -228,10 +241,14 @@ def path_of(kind: Literal["job", "join"], job: NamedJob) -> str:
     return f"/{kind}/{segment(job.queue)}/{segment(job.id)}"
 
 
-def placed(message: Outgoing, job_id: str) -> str:
-    """The id chooses the partition, so it begins with what chooses that of the message."""
+def placed(message: Outgoing, job_id: str, spare: int = 0) -> str:
+    """The id chooses the partition, so it begins with what chooses that of the message.
+
+    That is left out unless it fits with `spare` more characters, which only a queue with several partitions refuses.
+    """
     place = message.key or message.name
-    return f"{{{place}}}{job_id}" if place else job_id
+    whole = f"{{{place}}}{job_id}"
+    return whole if place and len(whole.encode("utf-16-le", "replace")) // 2 + spare <= _ID_MAX_CHARS else job_id
 
 
 def _with_id(message: Outgoing) -> Outgoing:

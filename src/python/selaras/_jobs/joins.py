@@ -144,7 +144,7 @@ def create(
     if then is None and (message is not None or options):
         raise TypeError("the message of a join and its options need `then`")
     last, unique = Outgoing(message, **options), uuid.uuid4().hex
-    name = NamedJob(then or queue or "", placed(last, unique) if join_id is None else join_id, False)
+    name = NamedJob(then or queue or "", placed(last, unique, len(":then")) if join_id is None else join_id, False)
     path = path_of("join", name)
     body = given(deadline_ms=millis("deadline", deadline), fail_fast=fail_fast, only_on_success=only_on_success)
     if then is not None:

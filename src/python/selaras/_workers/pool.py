@@ -17,6 +17,8 @@ from .worker import Work, Worker, WorkerOptions, stop_all
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
+QUEUES_MAX = 1000
+
 
 class PoolWorkerOptions(WorkerOptions, total=False):
     priority: int
@@ -59,7 +61,7 @@ class Pool:
     def worker(self, queue: str, handler: Callable[[Message], object], **options: Unpack[PoolWorkerOptions]) -> Worker:
         """Adds a queue. A free slot goes to the highest `priority` that has a message, and among equals by `weight`.
 
-        `concurrency` is a lower limit for this queue alone.
+        Both go up to 1,000, as does the number of queues. `concurrency` is a lower limit for this queue alone.
         """
         check_handler(handler)
         return self._add(queue, lambda messages: handler(messages[0]), None, None, options)
@@ -86,6 +88,8 @@ class Pool:
             members.workers = [it for it in members.workers if it.running]
             if any(it.queue == queue and not it._stopping.is_set() for it in members.workers):
                 raise ValueError(f"the pool already has a worker of {queue!r}")
+            if sum(not it._stopping.is_set() for it in members.workers) >= QUEUES_MAX:
+                raise ValueError(f"a pool is limited to {QUEUES_MAX} queues")
             members.workers.append(self._start(members.slots, work))
             return members.workers[-1]
 

@@ -30,6 +30,43 @@ final class ClientJobCasesIT extends ClientCases {
   }
 
   @Test
+  void uniqueName_ofFullLength_isAccepted() throws Exception {
+    each(
+        driver -> {
+          String unique = "to:'$',message:1,options:{name:'%s',unique_until:'finished'}";
+          JsonElement first = driver.run("submit", unique.formatted("n".repeat(256)));
+
+          assertThat(job(driver.run("submit", unique.formatted("n".repeat(256)))))
+              .isEqualTo(job(first));
+        });
+  }
+
+  @Test
+  void handle_ofAJobThatHasJoinedAnother_actsOnThatOne() throws Exception {
+    each(
+        driver -> {
+          String unique = "job_id:'%s',name:{unique:'%s',record:true},message:{work:{%s}}";
+          for (String run : List.of("", "-again")) {
+            post(driver, "/queue/produce/$", unique.formatted("a" + run, "a", "result:7")).ok();
+            post(driver, "/queue/produce/$", unique.formatted("b" + run, "b", "reject:'no'")).ok();
+            post(driver, "/queue/produce/$", unique.formatted("c" + run, "c", "")).ok();
+          }
+          String again = "queue:'$',job_id:'%s-again'";
+          JsonObject status = driver.run("status", again.formatted("a")).getAsJsonObject();
+          assertThat(status.get("state")).isEqualTo(json("waiting"));
+          driver.run("cancel", again.formatted("c"));
+          assertThat(api.get(1, "/job/" + driver.name + "/c").string("state"))
+              .isEqualTo("cancelled");
+
+          driver.run("worker", "queue:'$'");
+
+          assertThat(driver.run("result", again.formatted("a"))).isEqualTo(json("7"));
+          driver.failure(driver.start("result", again.formatted("b")), "JobFailedError");
+          assertThat(job(driver.run("rerun", again.formatted("b")))).contains("{b}~rerun-1");
+        });
+  }
+
+  @Test
   void submit_withAWorker_givesWhatItsHandlerReturns() throws Exception {
     each(
         driver -> {
