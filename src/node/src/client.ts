@@ -38,6 +38,7 @@ import { Pending } from "./support/pending";
 import { Pool, type PoolOptions, type PoolWorkerOptions } from "./workers/pool";
 import { Channels } from "./delivery/receiver";
 import { Sender } from "./messages/sender";
+import { keepContext } from "./workers/run";
 import { Setups } from "./transport/setups";
 import { now } from "./support/time";
 import { type TokenSource, Transport } from "./transport/transport";
@@ -329,7 +330,7 @@ export class Selaras {
     const consumer = new Consumer(this.#transport, dispatcher, this.#name, terms);
     const handler: BatchHandler = work.takesLists
       ? work.handler
-      : (list) => this.#sender.interceptors.around(list[0]!, () => work.handler(list));
+      : (list) => this.#sender.interceptors.around(list[0]!, () => work.handler(list), keepContext);
     const worker = new Worker<T>(consumer, { ...work, handler, concurrency: options.concurrency ?? 1, timeLimitMs });
     this.#workers.add(worker);
     void worker.ended.then(() => {

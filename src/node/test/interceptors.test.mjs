@@ -59,6 +59,17 @@ test("a context does not reach the next handler, even if it is never left", asyn
   assert.deepEqual(seen, ["acme", "acme", undefined, undefined]);
 });
 
+test("a failure is logged and emitted in the context of its job, where a listener can stop the worker", async (t) => {
+  const [node, seen] = [await startQueueNode(t), []];
+  const interceptors = [{ around: ({ body }, next) => tenant.run(body, next) }];
+  const logger = { warn: (line) => line.includes("broken") && seen.push(tenant.getStore()) };
+  node.queues.add("q", "acme");
+  const worker = clientOf(t, [node], { interceptors, logger }).worker("q", () => Promise.reject(new Error("broken")));
+  worker.on("failed", () => seen.push(tenant.getStore(), worker.stop()));
+  await eventually(() => seen.length === 3);
+  assert.deepEqual(await Promise.all(seen), ["acme", "acme", true]);
+});
+
 for (const [mistake, around, error] of [
   ["skips the handler", () => {}, /without calling next/],
   ["swallows its error", (_, next) => next().catch(() => {}), /broken/],

@@ -43,10 +43,14 @@ export class Interceptors {
     return { ...options, properties: Object.fromEntries([...context, ...own]) };
   }
 
-  /** Each run has a scope of its own, so that not even AsyncLocalStorage.enterWith() reaches the next one. */
-  around(message: JobMessage, handler: () => unknown): unknown {
+  /**
+   * Each run has a scope of its own, so that not even AsyncLocalStorage.enterWith() reaches the next one.
+   *
+   * @param onInside is called in the context that each interceptor has set up
+   */
+  around(message: JobMessage, handler: () => unknown, onInside: () => void): unknown {
     const chain = this.all.reduceRight(
-      (inner, it) => (it.around ? () => intercept(it, message, inner) : inner),
+      (inner, it) => (it.around ? () => intercept(it, message, () => (onInside(), inner())) : inner),
       handler,
     );
     return new AsyncResource("SelarasHandler").runInAsyncScope(chain);

@@ -1,4 +1,4 @@
-import { AsyncLocalStorage } from "node:async_hooks";
+import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { types } from "node:util";
 import { LockLostError } from "../errors";
 import { type Nack, nackOf, overdue } from "./failures";
@@ -13,12 +13,20 @@ const STOP_MS = 1000;
 /** How long it may take to stop after a cancellation, before it counts as stuck. */
 const CANCEL_MS = 10_000;
 
-export const currentRun = new AsyncLocalStorage<Run>();
+export const currentRun = new AsyncLocalStorage<Run | undefined>();
+
+/** Lets the current run report its failure in this context, such as a trace or the request ID of an interceptor. */
+export function keepContext(): void {
+  const run = currentRun.getStore();
+  // A listener that stops the worker must not count as its handler.
+  if (run) run.context = currentRun.run(undefined, () => new AsyncResource("SelarasFailure"));
+}
 
 /** One call of a handler, for one message or a batch. */
 export class Run {
   /** Is set if the messages are nacked without waiting for the handler, which keeps its slot until it ends. */
   givenUp?: Promise<void>;
+  context?: AsyncResource;
   private isRunning = false;
   private isAborted = false;
   private overdue?: string;
@@ -43,7 +51,9 @@ export class Run {
     this.isRunning = true;
     if (this.timeLimitMs < Infinity) this.awaitLimit(now() + this.timeLimitMs);
     try {
-      const result = await inTrace(list.length === 1 ? batch[0]! : {}, () => currentRun.run(this, handler, batch));
+      const result = await inTrace(list.length === 1 ? batch[0]! : {}, () =>
+        currentRun.run(this, () => (keepContext(), handler(batch))),
+      );
       if (types.isGeneratorObject(result))
         throw new TypeError("the handler has returned a generator, which has not run");
       list.forEach((it) => it.failIfLost());
@@ -70,6 +80,11 @@ export class Run {
     if (!this.isRunning) return;
     this.fail(new LockLostError(`${this.overdue ?? "the worker has stopped"}; the handler may still be running`));
     await (this.givenUp ??= this.giveBack(this));
+  }
+
+  inContext(report: () => void): void {
+    if (this.context) this.context.runInAsyncScope(report);
+    else report();
   }
 
   nackOf({ failed }: Taken): Nack {

@@ -338,10 +338,11 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
       if (failed && failed !== list[place - 1]?.failed) {
         const ids = list.filter((it) => it.failed === failed).map((it) => it.message.id);
         const what = ids.length > 1 ? `each of the messages ${ids.join(", ")}` : `the message ${message.id}`;
-        this.consumer.transport.warn(`${what} of "${this.consumer.queue}" ${describeFailure(failed.reason)}`);
+        const line = `${what} of "${this.consumer.queue}" ${describeFailure(failed.reason)}`;
+        run.inContext(() => this.consumer.transport.warn(line));
       }
       await this.consumer.nack(taken, run.nackOf(taken), this.stopping.signal);
-      if (failed) this.tell("failed", message, failed.reason);
+      if (failed) run.inContext(() => this.tell("failed", message, failed.reason));
     });
     await Promise.all(nacks);
   }
