@@ -29,6 +29,7 @@ def test_results_failures_and_context(command, mode):
     start(command, *mode)
     pid = serving_pid(command)
     assert (pid != command.process.pid) == bool(mode)
+    assert [run(command, "price")["result"] for _ in range(2)] == ["2.67"] * 2
     assert run(command, "fail", "reject")["dead"]
     assert run(command, "fail", "result")["dead"]
     assert run(command, "fail", "exit")["error"] == "SystemExit: 1"
@@ -85,10 +86,13 @@ def test_child_has_the_interpreter_flags_and_serves_a_queue_named_by_an_enum(com
 def test_child_is_replaced_after_its_time_limit_a_crash_or_an_idle_death(command):
     start(command, "--processes")
     pid = serving_pid(command)
+    programs = run(command, "start_programs")["result"]
     nack = run(command, "overrun")
     assert "exceeded the time limit of 200 ms" in nack["error"] and "excused" not in nack
-    command.until(lambda: not is_running(pid))
+    command.until(lambda: not any(map(is_running, [pid, *programs])))
+    programs = run(command, "start_programs")["result"]
     assert "exited with status 3" in run(command, "fail", "crash")["error"]
+    command.until(lambda: not any(map(is_running, programs)))
     os.kill(pid := serving_pid(command), signal.SIGKILL)
     command.until(lambda: f"idle process {pid} was ended by signal 9" in command.log())
     assert run(command, "fan_out")["result"] == [1, 2]
@@ -137,6 +141,17 @@ def test_declares_and_serves_the_selected_queues_after_an_outage(node, command):
     assert node.bodies("/queue/chores.echo")[-1].items() >= settings.items()
     assert node.bodies("/schedule/chores.echo")[0].items() >= {"cron": "0 3 * * *", "job": True}.items()
     assert {it.path.partition("?")[0].rpartition("/")[2] for it in node.requests} == {"chores.echo"}
+
+
+@pytest.mark.parametrize("refusal", [None, problem(400, "bad request", member="unique_name")])
+def test_scheduled_runs_have_the_unique_name_of_a_submit_unless_the_nodes_are_older(node, client, command, refusal):
+    node.on("/schedule/chores.echo", lambda body: refusal if refusal and "unique_name" in body else {})
+    node.on("/queue/produce/q", {"job_id": "j"})
+    client.task(queue="q", unique_until="finished")(lambda value=None: None).submit(None)
+    start(command)
+    serving_pid(command)
+    name = node.bodies("/queue/produce/q")[0]["name"]["unique"]
+    assert [it.get("unique_name") for it in node.bodies("/schedule/chores.echo")] == [name] + [None] * bool(refusal)
 
 
 @pytest.mark.parametrize(

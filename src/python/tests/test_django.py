@@ -15,8 +15,16 @@ from django.tasks import default_task_backend
 from django.tasks.exceptions import InvalidTaskBackend, TaskResultDoesNotExist, TaskResultMismatch
 from django.test import override_settings
 
-from selaras import JobFailedError
+from selaras import JobFailedError, Reject
 from selaras.django import SelarasBackend
+
+MANAGE = """
+import os, sys
+from django.core.management import execute_from_command_line
+if __name__ == "__main__":
+    sys.prepared_in = os.getpid()
+    execute_from_command_line(sys.argv)
+"""
 
 
 @pytest.fixture
@@ -95,7 +103,8 @@ def test_management_command(node, tasks, command, mode):
             record(node, result.id, state="succeeded", result=outcome["result"])
         return result.task.get_result(result.id)
 
-    command.start("django", "selaras_worker", "--concurrency=1", *mode)
+    (command.directory / "manage.py").write_text(MANAGE)
+    command.start("manage", "selaras_worker", "--concurrency=1", *mode)
     good, bad = run(tasks.parse.enqueue("[1]")), run(tasks.parse.enqueue("["))
     assert (good.return_value, good.args, good.attempts) == ([1], ["[1]"], 1)
     assert bad.errors[0].exception_class is json.JSONDecodeError
@@ -107,6 +116,7 @@ def test_management_command(node, tasks, command, mode):
     result = run(tasks.introduce.enqueue(), deliveries=2, properties={"tenant": "a"})
     assert result.return_value == [result.id, 2, "a"]
     for _ in range(2):
+        assert run(tasks.surroundings.enqueue()).return_value == [2, True]
         assert run(tasks.break_connection.enqueue()).errors == []
         assert run(tasks.break_connection_async.enqueue()).errors == []
         assert "error" not in command.outcome(command.deliver("native", {}))
@@ -114,6 +124,30 @@ def test_management_command(node, tasks, command, mode):
     assert command.outcome(command.deliver("django.default", {"task": 7}))["dead"]
     node.on("/queue/extend/django.default", {"cancel_requested": True})
     assert "CancelRequestedError" in run(tasks.wait.enqueue()).errors[0].traceback
+
+
+def test_child_starts_without_a_script_that_can_run_only_once(node, tasks, command):
+    (command.directory / "manage.py").write_text(f"open('once', 'x'){MANAGE}")
+    command.start("manage", "selaras_worker", "--concurrency=1", "--processes")
+    assert "error" not in command.outcome(command.deliver("native", {}))
+    assert "FileExistsError" in command.log()
+
+
+def test_result_id_is_short_even_for_a_long_queue_name(node, tasks):
+    queue = "customer-notifications-high-priority"
+    node.on(f"/queue/produce/django.{queue}", lambda body: {"job_id": body["job_id"]})
+    with override_settings(TASKS={"default": django.conf.settings.TASKS["default"] | {"QUEUES": ["default", queue]}}):
+        result = tasks.parse.using(queue_name=queue).enqueue("1")
+        record(node, released := f"{queue}:{result.id.partition(':')[2]}", state="running")
+        assert len(result.id) < 64
+        assert [tasks.parse.get_result(it).id for it in (result.id, released)] == [result.id] * 2
+
+
+def test_error_of_this_package_has_its_public_class(node, tasks):
+    result = tasks.parse.enqueue("1")
+    record(node, result.id, state="failed", error="Reject: no", stack_trace="selaras._failures.Reject: no")
+    result.refresh()
+    assert result.errors[0].exception_class is Reject
 
 
 def test_error_has_its_own_class_and_not_that_of_a_cause_with_the_same_name(node, tasks):

@@ -1,10 +1,13 @@
 import asyncio
+import decimal
+import logging
 from contextlib import contextmanager
 
+import pytest
 from conftest import ACK, CONSUME, EMPTY, NACK, delivery, eventually
 from tenants import Tenants, tenant
 
-from selaras import Interceptor, Selaras
+from selaras import AsyncSelaras, Interceptor, Selaras
 from selaras.testing import AsyncFakeSelaras, FakeMessage, FakeSelaras
 
 
@@ -70,3 +73,41 @@ def test_batch_handler_is_not_wrapped(node):
         client.batch_worker("q", lambda batch: events.append("handler"))
         eventually(lambda: node.bodies(ACK))
     assert events == ["handler"]
+
+
+class Scoped(Interceptor):
+    @contextmanager
+    def around(self, message):
+        token = tenant.set("a")
+        try:
+            yield
+        finally:
+            tenant.reset(token)
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_failure_is_logged_once_in_the_context_of_its_job(node, monkeypatch, is_async):
+    async def work():
+        async with AsyncSelaras(node.address, interceptors=[Scoped()]) as client:
+            start, handler = (client.worker, fail) if is_async else (client._client.worker, lambda _: 1 / 0)
+            start("q", handler)
+            await asyncio.to_thread(eventually, lambda: node.bodies(NACK))
+
+    async def fail(message):
+        raise ValueError
+
+    logged = []
+    monkeypatch.setattr(
+        logging.getLogger("selaras"), "filters", [lambda it: it.exc_info and logged.append(tenant.get())]
+    )
+    node.on(CONSUME, delivery(1), EMPTY)
+    asyncio.run(work())
+    assert logged == ["a"]
+
+
+def test_handler_has_the_decimal_context_in_which_its_worker_was_started(node, client):
+    node.on(CONSUME, delivery(1, job_id="j"), EMPTY)
+    with decimal.localcontext(decimal.Context(prec=3)):
+        client.worker("q", lambda _: str(decimal.Decimal(2) / 3))
+    eventually(lambda: node.bodies(ACK))
+    assert "0.667" in str(node.bodies(ACK))

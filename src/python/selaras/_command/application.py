@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import contextvars
 import importlib
 import logging
 import pkgutil
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple, cast
 
 from .._client import Selaras
@@ -42,7 +43,9 @@ class Loader(NamedTuple):
 
     def load(self) -> Application:
         application: Application = pkgutil.resolve_name(self.function)(*self.arguments)
-        return application
+        variables = dict(contextvars.copy_context())
+        kinds = {name: replace(kind, variables=variables) for name, kind in application.kinds.items()}
+        return replace(application, kinds=kinds)
 
 
 def load_modules(*modules: str) -> Application:

@@ -3,7 +3,7 @@
 Each child has its own, so killing one cannot leave half a frame or a held mutex behind for the others.
 
     worker to child                              child to worker
-    argv, loader, memory limit                   ready
+    argv, loader, script, memory limit           ready
     job, queue, delivery, lease, renewed at      progress, receipt, JSON
     cancel                                       ask, receipt, number, checkpoint or None
     lost, why, is gone, is shutdown              done, nack, result, progress, is too large

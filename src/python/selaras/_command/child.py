@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import fcntl
 import os
+import queue
 import resource
 import signal
 import socket
@@ -12,7 +12,6 @@ import sys
 from contextlib import suppress
 from contextvars import Context
 from pathlib import Path
-from queue import SimpleQueue
 
 from .._client import stop_signals
 from .._messages.messages import Message
@@ -22,27 +21,23 @@ from .._workers.aio_handling import call_async
 from .application import Application, Loader
 from .channel import Channel
 from .relayed import RelayedJob
+from .script import Script
 
 
 def main() -> None:
-    connection, lifeline = map(int, sys.argv[1:3])
-    for descriptor in (connection, lifeline):
-        os.set_inheritable(descriptor, False)
-    _die_with_worker(lifeline)
+    connection = int(sys.argv[1])
+    os.set_inheritable(connection, False)
     channel = Channel(socket.socket(fileno=connection), None)
-    with stop_signals():  # systemd signals all processes of a service, but the worker decides when this one stops
-        sys.argv[:], loader, memory_max_mib = channel.receive()
+
+    def serve() -> None:
         application = Loader(*loader).load()
         with application.client:
             _Child(channel, application, memory_max_mib).serve()
 
-
-def _die_with_worker(lifeline: int) -> None:
-    """Has Linux kill this process group when the worker's end of the pipe closes, even if a job holds the GIL."""
-    if sys.platform == "linux":
-        fcntl.fcntl(lifeline, fcntl.F_SETOWN, -os.getpid())
-        fcntl.fcntl(lifeline, fcntl.F_SETSIG, signal.SIGKILL)
-        fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
+    with stop_signals():  # systemd signals all processes of a service, but the worker decides when this one stops
+        sys.argv[:], loader, script, memory_max_mib = channel.receive()
+        if not (script and Script(*script).run_until_command(serve)):
+            serve()
 
 
 class _Child:
@@ -51,7 +46,7 @@ class _Child:
         self._kinds = {kind.queue: kind for kind in application.kinds.values()}
         self._interceptors = application.interceptors + application.client._sender.interceptors
         self._memory_max_mib = memory_max_mib
-        self._jobs: SimpleQueue[RelayedJob | None] = SimpleQueue()
+        self._jobs: queue.SimpleQueue[RelayedJob | None] = queue.SimpleQueue()
         self._loop = asyncio.new_event_loop()
         self._pid = os.getpid()
 
@@ -89,8 +84,8 @@ class _Child:
         try:
             while True:
                 match self._channel.receive():
-                    case "job", queue, *terms:
-                        kind = self._kinds.get(queue) or Kind(queue, _missing, {})
+                    case "job", name, *terms:
+                        kind = self._kinds.get(name) or Kind(name, _missing, {})
                         self._jobs.put(job := RelayedJob(self._channel, kind, self._interceptors, *terms))
                     case ("exit",):
                         self._jobs.put(None)

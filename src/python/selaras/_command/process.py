@@ -12,34 +12,42 @@ from contextlib import ExitStack, suppress
 from .channel import Channel
 
 _TICK_SECONDS = 0.05
-_REAP_SECONDS = 1
-_MAIN = "import sys; sys.path[:] = sys.argv[3:]; from selaras._command.child import main; main()"
+_REAP_SECONDS = 5
+_KEEPER = "import sys; sys.path[:] = *filter(None, sys.path), sys.argv.pop(1); import keeper; keeper.main()"
+_MAIN = "import sys; sys.path[:] = sys.argv[2:]; from selaras._command.child import main; main()"
 
 
 class Process:
     """A new interpreter and not a fork, which would inherit the mutexes and connections of other threads.
 
-    It leads a process group, so that the programs that a job starts end with it.
+    It runs below a keeper, which ends the programs that a job has started.
     """
 
     def __init__(self) -> None:
         with ExitStack() as theirs, ExitStack() as ours:
-            connection, other_end = socket.socketpair()
-            self.channel = Channel(ours.enter_context(connection), _TICK_SECONDS)
-            theirs.enter_context(other_end)
-            lifeline, held_end = os.pipe()
-            theirs.callback(os.close, lifeline)
-            ours.callback(os.close, held_end)
-            passed = (other_end.fileno(), lifeline)
+            self._lifeline, lifeline = _connect(ours, theirs)
+            self._lifeline.setblocking(False)
+            connection, channel = _connect(ours, theirs)
+            self.channel = Channel(connection, _TICK_SECONDS)
             flags = subprocess._args_from_interpreter_flags()  # type: ignore[attr-defined]  # as multiprocessing does
-            command = [sys.executable, *flags, "-u", "-c", _MAIN, *map(str, (*passed, *sys.path))]
-            self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, pass_fds=passed, start_new_session=True)
+            keeper = [sys.executable, "-S", "-c", _KEEPER, os.path.dirname(__file__), lifeline, channel]
+            child = [sys.executable, *flags, "-u", "-c", _MAIN, channel, *sys.path]
+            self._keeper = subprocess.Popen(
+                [str(it) for it in keeper + child],
+                stdin=subprocess.DEVNULL,
+                pass_fds=(lifeline, channel),
+                start_new_session=True,
+            )
             self._descriptors = ours.pop_all()
+        self._reported: list[int] = []
         self._has_ended = False
-        self.pid = self._process.pid
+
+    @property
+    def pid(self) -> int:
+        return (self._reports() or [self._keeper.pid])[0]
 
     def is_alive(self) -> bool:
-        return not self._has_ended and self._process.poll() is None
+        return not self._has_ended and self._keeper.poll() is None
 
     def check_alive(self) -> None:
         """The channel of a dead process stays open if that has forked."""
@@ -47,20 +55,32 @@ class Process:
             raise ConnectionResetError
 
     def end(self, patience: float = 0) -> str:
-        """Kills what is left of the group after `patience` seconds, and returns how the process has ended."""
+        """Kills the process and its descendants after `patience` seconds, and returns how it has ended."""
         if not self._has_ended:
             self._has_ended = True
             self._wait(patience)
-            with suppress(ProcessLookupError, PermissionError):
-                os.killpg(self.pid, signal.SIGKILL)
+            with suppress(OSError):
+                self._lifeline.shutdown(socket.SHUT_WR)
             self._wait(_REAP_SECONDS)
+            self._reports()
             self._descriptors.close()
-        status = -signal.SIGKILL if self._process.returncode is None else self._process.returncode
+        status = self._reported[1] if len(self._reported) > 1 else self._keeper.returncode or -signal.SIGKILL
         if status >= 0:
             return f"process {self.pid} exited with status {status}"
         hint = "SIGKILL, perhaps for lack of memory" if status == -signal.SIGKILL else signal.strsignal(-status)
         return f"process {self.pid} was ended by signal {-status} ({hint})"
 
+    def _reports(self) -> list[int]:
+        """Returns the process id and the exit status, as far as the keeper has sent them."""
+        with suppress(OSError):
+            self._reported += map(int, self._lifeline.recv(64).split())
+        return self._reported
+
     def _wait(self, seconds: float) -> None:
         with suppress(subprocess.TimeoutExpired):
-            self._process.wait(seconds)
+            self._keeper.wait(seconds)
+
+
+def _connect(ours: ExitStack, theirs: ExitStack) -> tuple[socket.socket, int]:
+    near, far = socket.socketpair()
+    return ours.enter_context(near), theirs.enter_context(far).fileno()

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+import queue
 import sys
 from collections.abc import Callable
 from contextlib import suppress
 from contextvars import Context
 from dataclasses import dataclass
-from queue import Empty, SimpleQueue
 
 from .._delivery.slots import Slots
 from .._errors import SelarasError
@@ -16,6 +16,7 @@ from .._workers.handling import Run
 from .._workers.worker import Worker
 from .application import Loader
 from .process import Process
+from .script import Script
 from .supervision import Supervision
 
 _START_SECONDS = 300
@@ -27,6 +28,7 @@ _RESTART_MAX_SECONDS = 20
 @dataclass(frozen=True)
 class Recipe:
     loader: Loader
+    script: Script | None
     jobs_max: int | None
     memory_max_mib: int | None
 
@@ -39,7 +41,7 @@ class HandlerProcesses:
         self._slots = slots
         self._recipe = recipe
         self._on_failure = on_failure
-        self._runs: SimpleQueue[Run | None] = SimpleQueue()
+        self._runs: queue.SimpleQueue[Run | None] = queue.SimpleQueue()
         self._ready: set[Process] = set()
         self._has_started = False
         self._closed = Flag()
@@ -102,8 +104,9 @@ class HandlerProcesses:
             if now() > end:
                 raise SelarasError(f"process {process.pid} has not loaded the tasks in {_START_SECONDS} seconds")
 
+        loader, script = tuple(self._recipe.loader), self._recipe.script and tuple(self._recipe.script)
         try:
-            process.channel.send(sys.argv, tuple(self._recipe.loader), self._recipe.memory_max_mib, watch=watch)
+            process.channel.send(sys.argv, loader, script, self._recipe.memory_max_mib, watch=watch)
             process.channel.receive(watch)
         except OSError:
             raise SelarasError(process.end(_EXIT_SECONDS)) from None
@@ -124,7 +127,7 @@ class HandlerProcesses:
         while True:
             try:
                 run = self._runs.get(timeout=_IDLE_CHECK_SECONDS)
-            except Empty:
+            except queue.Empty:
                 run = None
             if not process.is_alive():
                 self._ready.discard(process)

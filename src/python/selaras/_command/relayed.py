@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import itertools
 import math
+import queue
 from collections.abc import Callable
-from queue import SimpleQueue
 from typing import Any
 
 from .. import _errors
@@ -32,7 +32,7 @@ class RelayedJob:
     ) -> None:
         self._channel = channel
         self._aborting, self._ended = Flag(), Flag()
-        self._questions: dict[int, SimpleQueue[Frame | None]] = {}
+        self._questions: dict[int, queue.SimpleQueue[Frame | None]] = {}
         self._next_progress = -math.inf
         self._is_progress_due = False
         self.kind = kind
@@ -66,7 +66,7 @@ class RelayedJob:
     def _ask(self, checkpoint: bytes | None = None) -> None:
         """Learns of the latest renewal, after saving the checkpoint if there is one. The worker's timeout applies."""
         number = next(_numbers)
-        answers = self._questions[number] = SimpleQueue()
+        answers = self._questions[number] = queue.SimpleQueue()
         with self._ended.listening(lambda: answers.put(("LockLostError", "the attempt has ended"))):
             self._send("ask", number, checkpoint)
             failure = answers.get()

@@ -2,25 +2,30 @@
 
 from __future__ import annotations
 
-import asyncio
 from argparse import Namespace
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager
 
 from .._client import Selaras
 from .._errors import ProblemError, SelarasError, may_pass
-from .._support.threads import log, spawn
+from .._messages.definitions import ScheduleDefinition
+from .._support.threads import log
 from .._tasks.kinds import Kind
 from .._workers.aio_handling import HandlerTasks
 from .._workers.handling import Handlers, HandlerThreads
 from .._workers.pool import Pool
 from .application import Loader
+from .event_loop import start_event_loop
 from .options import check_options, select
 from .processes import HandlerProcesses, Recipe
+from .script import Script
 
 
-def serve(loader: Loader, options: Namespace) -> None:
-    """Returns after SIGTERM or SIGINT. It waits for a cluster that is down when it starts."""
+def serve(loader: Loader, options: Namespace, script: Script | None = None) -> None:
+    """Returns after SIGTERM or SIGINT. It waits for a cluster that is down when it starts.
+
+    `script` has led to this call, and prepares each child process in the same way.
+    """
     check_options(options)
     application = loader.load()
     client, kinds = application.client, select(application.kinds, options)
@@ -33,7 +38,7 @@ def serve(loader: Loader, options: Namespace) -> None:
             pool._add_work(kind.work(handlers_of(kind), pool.concurrency, application.interceptors))
         log.info("running up to %d jobs at once from %s", pool.concurrency, ", ".join(it.queue for it in kinds))
 
-    recipe = Recipe(loader, options.max_jobs_per_process, options.max_memory_per_process)
+    recipe = Recipe(loader, script, options.max_jobs_per_process, options.max_memory_per_process)
     with _in_children(client, pool, recipe) if options.processes else _in_this_process() as handlers_of:
         client.when_available(start)
         client.run(options.grace)
@@ -45,12 +50,26 @@ def _declare(client: Selaras, kind: Kind) -> None:
         if settings := kind.settings():
             client.update_queue(kind.queue, **settings)
         if kind.schedule:
-            client.declare_schedule(kind.queue, **kind.schedule)
+            _declare_schedule(client, kind.queue, kind.schedule)
     except ProblemError as refusal:
         if may_pass(refusal):
             raise
         hint = "; use --no-declare if it is set up elsewhere" if refusal.status == 403 else ""
         raise SelarasError(f"cannot declare {kind.queue!r}: {refusal}{hint}") from None
+
+
+def _declare_schedule(client: Selaras, name: str, schedule: ScheduleDefinition) -> None:
+    try:
+        client.declare_schedule(name, **schedule)
+    except SelarasError as refusal:
+        problem = refusal.problem or {}
+        is_too_new = problem.get("title") == "upgrade pending" or problem.get("member") == "unique_name"
+        if not (is_too_new and "unique_name" in schedule):
+            raise
+        log.warning("scheduled runs of %r are not unique until all nodes run 0.11 and this worker restarts", name)
+        plain = schedule.copy()
+        del plain["unique_name"]
+        client.declare_schedule(name, **plain)
 
 
 @contextmanager
@@ -64,18 +83,10 @@ def _in_children(client: Selaras, pool: Pool, recipe: Recipe) -> Iterator[Callab
 
 @contextmanager
 def _in_this_process() -> Iterator[Callable[[Kind], Handlers]]:
-    """The event loop has its own thread, so that a task that blocks it cannot prevent a shutdown."""
-    loop = asyncio.new_event_loop()
-    spawn("event-loop", lambda: _run_until_stopped(loop))
+    loop = start_event_loop()
     # A thread that ended would leave its database connection open until the next full garbage collection.
     tasks, threads = HandlerTasks(loop), HandlerThreads(keeps_idle=True)
     try:
         yield lambda kind: tasks if kind.is_async else threads
     finally:
         loop.call_soon_threadsafe(loop.stop)
-
-
-def _run_until_stopped(loop: asyncio.AbstractEventLoop) -> None:
-    while True:
-        with suppress(SystemExit, KeyboardInterrupt):  # asyncio lets these escape from a job's subtasks
-            return loop.run_forever()

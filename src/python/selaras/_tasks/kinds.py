@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, TypedDict
 
 from .._messages.definitions import QueueDefinition, ScheduleDefinition
@@ -13,6 +13,7 @@ from .._messages.messages import Message
 from .._support.threads import Flag
 from .._values import Duration, given, millis, segment, whole_number
 from .._workers.handling import Handlers, HandlerThreads, Run
+from .._workers.variables import Variables
 from .._workers.worker import Work
 
 _WORKER_OPTIONS = ("time_limit", "lease", "concurrency", "priority", "weight")
@@ -40,6 +41,8 @@ class Kind:
     options: KindOptions
     is_async: bool = False
     schedule: ScheduleDefinition | None = None
+    variables: Variables = field(default_factory=dict)
+    """The context variables that were set while the worker loaded the application."""
 
     def __post_init__(self) -> None:
         """Refuses bad options where they are written, rather than when a worker starts."""
@@ -52,12 +55,12 @@ class Kind:
 
     def work(self, handlers: Handlers, slots: int, interceptors: tuple[Interceptor, ...]) -> Work:
         work = Work.of(self.queue, self._handle, handlers, None, slots, **self._given(*_WORKER_OPTIONS))
-        return replace(work, interceptors=interceptors, survives_exit=True)
+        return replace(work, interceptors=interceptors, variables=self.variables, survives_exit=True)
 
     def new_run(self, interceptors: tuple[Interceptor, ...], aborting: Flag) -> Run:
         """Returns a run that no worker of this process watches or settles."""
         run = Run(self._handle, False, math.inf, Flag(), aborting, lambda _: None)
-        run.interceptors = interceptors
+        run.interceptors, run.variables = interceptors, self.variables
         return run
 
     def _handle(self, messages: list[Message]) -> object:

@@ -98,8 +98,7 @@ class BaseTask(Generic[P, R]):
         """Is the same whether an argument is passed by position, by name, or left at its default."""
         passed = self._signature.bind(*body["args"], **body["kwargs"]).arguments
         values = {name: it for name, it in passed.items() if it != self._signature.parameters[name].default}
-        identity = json.loads(to_json([values, self._properties()]))
-        return hashlib.sha256(json.dumps(identity, sort_keys=True).encode()).hexdigest()[:32]
+        return _unique_name(values, self._properties())
 
     def _properties(self) -> dict[str, Any]:
         """Includes the caller's context, because the same arguments mean different work for another tenant."""
@@ -116,6 +115,8 @@ class BaseTask(Generic[P, R]):
             self._signature.bind()
         except TypeError:
             raise TypeError(f"{self._path} is scheduled, so it cannot have required arguments") from None
+        if self._options["unique_until"]:
+            timing["unique_name"] = _unique_name({}, {})
         return cast(ScheduleDefinition, dict(timing, queue=self.queue, message={}, job=True, skip_while_open=True))
 
     def _handle(self, message: Message) -> R:
@@ -151,6 +152,11 @@ class AsyncTask(BaseTask[P, R]):
             job = await self._inline.submit(self._client, self._kind, body, self._options_for(body)).run_async()
             return AsyncJob(job, Calls(job._jobs.transport))
         return await self._async_client.submit(self.queue, body, **self._options_for(body))
+
+
+def _unique_name(arguments: dict[str, Any], properties: dict[str, Any]) -> str:
+    identity = json.loads(to_json([arguments, properties]))
+    return hashlib.sha256(json.dumps(identity, sort_keys=True).encode()).hexdigest()[:32]
 
 
 def _arguments_in(body: object) -> tuple[list[Any], dict[str, Any]]:

@@ -17,6 +17,7 @@ from .._tasks.submitters import Client
 from .._tasks.tasks import BaseTask
 from .._transport.aio_calls import in_thread
 from .._workers.aio_handling import call_async
+from .._workers.variables import decimal_context
 from .fakes import FakeMessage, FakeSelaras
 
 
@@ -56,6 +57,7 @@ class InlineJob:
         self.message = FakeMessage(**{name: sent[name] for name in fields})
         self._is_async = kind.is_async
         self._run = kind.new_run(interceptors, Flag())
+        self._run.variables = decimal_context()
         self._run.messages = [self.message]
         self._context = Context()
         self._context.run(self._run.begin)

@@ -15,10 +15,17 @@ from .handling import Run
 
 
 async def call_async(run: Run) -> None:
-    with around(run.interceptors, run.messages[0]), CancelOnLoss(run.messages, run.messages):
-        result = run.handler(batch := list(run.messages))
-        if inspect.isawaitable(result):
-            result = await result
+    with around(run.interceptors, run.messages[0]):
+        try:
+            with CancelOnLoss(run.messages, run.messages):
+                result = run.handler(batch := list(run.messages))
+                if inspect.isawaitable(result):
+                    result = await result
+        except GeneratorExit:
+            raise
+        except BaseException as failure:
+            run.log_in_context(failure)
+            raise
     run.returned(result, batch)
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import contextvars
 import inspect
 import math
+import queue
 import threading
 from collections.abc import Callable
-from queue import Empty, SimpleQueue
 from typing import Any, Protocol
 
 from .._messages.interceptors import Interceptor, around
@@ -16,6 +16,7 @@ from .._messages.traces import continue_trace
 from .._support.threads import Flag, now, spawn
 from .failures import log_failure, nack_of, overdue, stack_trace_of
 from .results import keep_result, keep_results
+from .variables import Variables, inherit
 
 UNTRIED = {"untried": True}
 STOP_SECONDS = 1
@@ -59,7 +60,9 @@ class Run:
         self._has_ended = self._is_claimed = False
         self._stuck_at = math.inf
         self._overdue: str | None = None
+        self._logged: BaseException | None = None
         self.messages: list[Message] = []
+        self.variables: Variables = {}
         self.interceptors: tuple[Interceptor, ...] = ()
         self.is_of_backlog = False
         """Whether more messages were ready than its poll could take."""
@@ -78,6 +81,7 @@ class Run:
                 return False
             self.began = now()
         self.deadline = self.began + self._time_limit
+        inherit(self.variables)
         current_run.set(self)
         if len(self.messages) == 1:
             continue_trace(self.messages[0].traceparent, self.messages[0].tracestate)
@@ -85,8 +89,18 @@ class Run:
 
     def call(self) -> None:
         with around(self.interceptors, self.messages[0]):
-            result = self.handler(batch := list(self.messages))
+            try:
+                result = self.handler(batch := list(self.messages))
+            except BaseException as failure:
+                self.log_in_context(failure)
+                raise
         self.returned(result, batch)
+
+    def log_in_context(self, failure: BaseException) -> None:
+        """Logs the handler's exception before the interceptors take away its context, such as a request ID."""
+        if self.interceptors and not self._has_ended and (message := self.messages[0])._nack is None:
+            log_failure(failure, message.queue, [message.id])
+            self._logged = failure
 
     def returned(self, result: object, batch: list[Message]) -> None:
         """A handler may have returned early because of a loss, so that message has failed.
@@ -107,8 +121,10 @@ class Run:
         """Keeps only the text of the failure, since that refers to all the memory of its handler."""
         if isinstance(failure, SystemExit):
             self.exit = failure
+        logged, self._logged = self._logged, None
         if not self._has_ended and (failed := [message for message in messages if message._nack is None]):
-            log_failure(failure, failed[0].queue, [message.id for message in failed])
+            if failure is not logged:
+                log_failure(failure, failed[0].queue, [message.id for message in failed])
             nack = self._nack(nack_of(failure, is_shutdown or self._aborting.is_set()))
             if any(message.job_id is not None for message in failed):
                 nack["stack_trace"] = stack_trace_of(failure)
@@ -185,7 +201,7 @@ class HandlerThreads:
 
     def __init__(self, keeps_idle: bool = False) -> None:
         self._idle_seconds = None if keeps_idle else _IDLE_SECONDS
-        self._runs: SimpleQueue[Run | None] = SimpleQueue()
+        self._runs: queue.SimpleQueue[Run | None] = queue.SimpleQueue()
         self._mutex = threading.Lock()
         self._threads = self._open_runs = 0
 
@@ -212,7 +228,7 @@ class HandlerThreads:
     def _take_next(self) -> bool:
         try:
             run = self._runs.get(timeout=self._idle_seconds)
-        except Empty:
+        except queue.Empty:
             return False
         if run:
             contextvars.Context().run(self._handle, run)

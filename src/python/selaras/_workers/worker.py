@@ -7,7 +7,7 @@ import os
 import threading
 from collections.abc import Callable, Collection
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, TypedDict
 
@@ -24,6 +24,7 @@ from .consumer import Consumer
 from .extensions import Extensions
 from .handling import Handler, Handlers, Run, current_run
 from .intake import Intake
+from .variables import Variables, decimal_context
 
 _UNSETTLED_MAX = 200
 """So many finished messages may wait for their acknowledgements, before the worker takes no more."""
@@ -54,6 +55,7 @@ class Work:
     priority: int
     weight: int
     interceptors: tuple[Interceptor, ...] = ()
+    variables: Variables = field(default_factory=decimal_context)
     survives_exit: bool = False
     """Whether sys.exit() in a handler only fails its attempt."""
 
@@ -211,7 +213,7 @@ class Worker:
     def _run_of(self, deliveries: list[dict[str, Any]], sent: float, queue_limit: float) -> Run:
         work, limit = self._work, min(self._work.time_limit, queue_limit)
         run = Run(work.handler, work.size is not None, limit, self._stopping, self._aborting, self._settle)
-        run.interceptors = work.interceptors
+        run.interceptors, run.variables = work.interceptors, work.variables
         if queue_limit < math.inf:
             run.server_clock_start = run.received
         run.messages = [self._consumer.message_of(delivery, sent, run.fail) for delivery in deliveries]

@@ -20,7 +20,7 @@ from .._errors import ProblemError
 from .._jobs.jobs import path_of
 from .._tasks.kinds import Kind
 from . import _registry
-from ._results import Call, call_in, result_of
+from ._results import Call, abbreviation, call_in, result_of
 
 _PRIORITY_STEPS = (-49, -9, -1, 0, 1, 2, 10, 50, 100)
 """The lowest Django priority for each message priority from 1 to 9. Small numbers are the common ones."""
@@ -91,6 +91,7 @@ class SelarasBackend(BaseTaskBackend):
     def get_result(self, result_id: str) -> TaskResult:
         """Follows a job that an operator has rerun to its latest run."""
         queue_name, _, job_id = (result_id := str(result_id)).rpartition(":")
+        queue_name = next((it for it in self.queues if abbreviation(it) == queue_name), queue_name)
         is_possible = (
             queue_name and job_id and result_id.isprintable() and (not self.queues or queue_name in self.queues)
         )

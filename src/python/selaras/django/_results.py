@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import builtins
+import hashlib
 import re
 import time
 from dataclasses import dataclass, field, fields, replace
@@ -69,7 +70,7 @@ def result_of(task: Task, call: Call, record: dict[str, Any]) -> TaskResult:
     attempts, outcome = record.get("attempts", [])[::-1], record.get("result") or {}
     result = TaskResult(
         task=task,
-        id=f"{task.queue_name}:{record['job_id']}",
+        id=_id_of(task, record["job_id"]),
         status=_STATUSES.get(record["state"], TaskResultStatus.FAILED),
         enqueued_at=time_of(call.enqueued_at or record.get("created_at")),
         started_at=time_of(record.get("started_at")),
@@ -83,6 +84,16 @@ def result_of(task: Task, call: Call, record: dict[str, Any]) -> TaskResult:
     )
     update(result, _return_value=outcome.get("value"))
     return result
+
+
+def _id_of(task: Task, job_id: str) -> str:
+    """Django promises fewer than 64 characters. A long queue name is abbreviated if QUEUES can resolve that."""
+    whole = f"{task.queue_name}:{job_id}"
+    return whole if len(whole) < 64 or not task.get_backend().queues else f"{abbreviation(task.queue_name)}:{job_id}"
+
+
+def abbreviation(queue_name: str) -> str:
+    return "~" + hashlib.sha256(queue_name.encode()).hexdigest()[:16]
 
 
 def update(result: TaskResult, **values: object) -> None:

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
+import asyncio
 import inspect
 import logging
+import threading
 import traceback
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 import django
 from asgiref.sync import async_to_sync
 from django.apps import apps
-from django.core.cache import close_caches
+from django.core.cache import caches, close_caches
 from django.db import close_old_connections, connections, reset_queries
 from django.tasks import DEFAULT_TASK_QUEUE_NAME, TaskContext, TaskResult, TaskResultStatus, task_backends
 from django.tasks.base import TaskError
@@ -22,6 +25,7 @@ from django.utils import timezone
 from django.utils.json import normalize_json
 
 from .._command.application import LOG_FORMAT, Application, UsageError
+from .._command.event_loop import start_event_loop
 from .._locks.lock import process_name
 from .._messages.interceptors import Interceptor
 from .._messages.messages import Message
@@ -35,9 +39,12 @@ from . import _registry
 from ._backend import SelarasBackend
 from ._results import Call, result_of, update
 
+AsyncHandler = Callable[[Message], Awaitable[object]]
+Wait = Callable[[AsyncHandler, Message], object]
+
 
 def load_project(alias: str) -> Application:
-    if not apps.ready:  # in a child process
+    if not apps.ready:  # in a child process that has not run manage.py
         django.setup()
     if alias not in task_backends or not isinstance(backend := task_backends[alias], SelarasBackend):
         raise UsageError(f"TASKS[{alias!r}] must have the BACKEND selaras.django.SelarasBackend")
@@ -50,14 +57,16 @@ def load_project(alias: str) -> Application:
 def _kinds_of(backend: SelarasBackend) -> dict[str, Kind]:
     options, worker = backend.options.get("queues", {}), process_name(backend.options.get("name"))
     names = backend.queues or {DEFAULT_TASK_QUEUE_NAME, *options, *_registry.queue_names(backend.alias)}
-    kinds = {it: Kind(backend.prefix + it, partial(_handle, backend, it, worker), options.get(it, {})) for it in names}
+    wait = _shared_event_loop()
+    handle = partial(_handle, backend, worker, wait)
+    kinds = {it: Kind(backend.prefix + it, partial(handle, it), options.get(it, {})) for it in names}
     for (client, queue), task in registered.items():
         if client is not backend.client:
             log.warning("%r is not served, since it was not defined with this backend's client", task)
         elif queue in kinds:
             raise UsageError(f"the queue of {task!r} has the name of one of Django's QUEUES")
         elif task._kind.is_async:
-            kinds[queue] = replace(task._kind, handler=partial(_await, task._kind.handler), is_async=False)
+            kinds[queue] = replace(task._kind, handler=partial(wait, task._kind.handler), is_async=False)
         else:
             kinds[queue] = task._kind
     return kinds
@@ -66,8 +75,20 @@ def _kinds_of(backend: SelarasBackend) -> dict[str, Kind]:
 class _Tidying(Interceptor):
     """Does around a job what Django does around a request."""
 
+    def __init__(self) -> None:
+        self._of_thread = threading.local()
+
+    def _use_caches_of_thread(self) -> None:
+        """Django keeps cache backends by context, so each job would open its own connections."""
+        backends: dict[str, Any] = vars(self._of_thread)
+        for alias in caches:
+            if alias not in backends:
+                backends[alias] = caches.create_connection(alias)
+            caches[alias] = backends[alias]
+
     @contextmanager
     def around(self, message: Message) -> Iterator[None]:
+        self._use_caches_of_thread()
         reset_queries()
         close_old_connections()
         try:
@@ -80,7 +101,7 @@ class _Tidying(Interceptor):
                 log.exception("cannot close the connections after a job")
 
 
-def _handle(backend: SelarasBackend, queue_name: str, worker: str, message: Message) -> object:
+def _handle(backend: SelarasBackend, worker: str, wait: Wait, queue_name: str, message: Message) -> object:
     if not (call := Call.parse(message.body)):
         raise Reject("the message is not a Django task")
     if not (task := _registry.find(call.task)):  # which is retried, since a newer worker may have it
@@ -91,7 +112,7 @@ def _handle(backend: SelarasBackend, queue_name: str, worker: str, message: Mess
     with _signals(type(backend), result):
         context = [TaskContext(task_result=result)] if task.takes_context else []
         function = partial(task.func, *context, *result.args, **result.kwargs)
-        value = _await(lambda _: function(), message) if inspect.iscoroutinefunction(task.func) else function()
+        value = wait(lambda _: function(), message) if inspect.iscoroutinefunction(task.func) else function()
         update(result, _return_value=_storable(value))
     return call.outcome(result.return_value, worker)
 
@@ -123,14 +144,18 @@ def _signals(sender: type, result: TaskResult) -> Iterator[None]:
     finish(TaskResultStatus.SUCCESSFUL)
 
 
-def _await(handler: Callable[[Message], Awaitable[object]], message: Message) -> object:
-    """Runs a coroutine like an async view under WSGI, so that its queries use this thread's connections."""
+def _shared_event_loop() -> Wait:
+    """All async jobs run on one loop, as views do under ASGI. Their queries use the waiting thread's connections."""
 
-    async def run() -> object:
+    async def run(handler: AsyncHandler, message: Message) -> object:
         with CancelOnLoss([message], [message]):
             return await handler(message)
 
-    return async_to_sync(run)()
+    async def bind() -> Wait:
+        wait: Wait = async_to_sync(run)  # which remembers the loop on which it is created
+        return wait
+
+    return asyncio.run_coroutine_threadsafe(bind(), start_event_loop()).result()
 
 
 def _log_to_stderr_by_default() -> None:

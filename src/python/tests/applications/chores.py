@@ -1,6 +1,7 @@
 """The tasks of test_command.py."""
 
 import asyncio
+import decimal
 import enum
 import multiprocessing
 import os
@@ -18,9 +19,10 @@ if os.path.exists("broken") and "selaras._command.child" in sys.modules:
 
 selaras = Selaras(interceptors=[Tenants()], timeout=60)
 kept = []
+decimal.getcontext().rounding = decimal.ROUND_HALF_UP
 
 
-@selaras.task(max_deliveries=3, retry_delay=0.5, cron="0 3 * * *")
+@selaras.task(max_deliveries=3, retry_delay=0.5, cron="0 3 * * *", unique_until="started")
 def echo(value=None):
     return {"value": value, "tenant": tenant.get(), "pid": os.getpid()}
 
@@ -78,8 +80,23 @@ async def wait_async():
 
 @selaras.task
 def hog():
-    current_message().progress([os.getpid(), subprocess.Popen(["sleep", "300"]).pid])
+    current_message().progress([os.getpid(), *start_programs()])
     overrun()
+
+
+@selaras.task
+def start_programs():
+    """The last is a daemon, which has left its parent, its session and its environment."""
+    sleeps = [subprocess.Popen(["sleep", "300"], start_new_session=it).pid for it in (False, True)]
+    daemon = subprocess.check_output("sleep 300 >&- & echo $!", shell=True, start_new_session=True, env={})
+    return [*sleeps, int(daemon)] if sys.platform == "linux" else sleeps[:1]
+
+
+@selaras.task
+def price():
+    rounded = str(decimal.Decimal("2.665").quantize(decimal.Decimal("0.01")))
+    decimal.getcontext().rounding = decimal.ROUND_DOWN
+    return rounded
 
 
 @selaras.task(time_limit=0.2)

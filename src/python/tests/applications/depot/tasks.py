@@ -1,8 +1,10 @@
 import asyncio
 import json
+import os
 import sys
 
 from asgiref.sync import sync_to_async
+from django.core.cache import caches
 from django.db import connection
 from django.dispatch import receiver
 from django.tasks import default_task_backend, signals, task
@@ -38,6 +40,15 @@ async def break_connection_async():
 @default_task_backend.client.task(queue="native")
 async def native():
     await break_connection_async.func()
+
+
+seen = set()
+
+
+@task
+async def surroundings():
+    seen.update([asyncio.get_running_loop(), await sync_to_async(lambda: caches["default"])()])
+    return len(seen), getattr(sys, "prepared_in", None) == os.getpid()
 
 
 @task
