@@ -78,6 +78,15 @@ for (const [what, upgrade] of Object.entries({
   });
 }
 
+test("a call that is too large for a gateway is repeated over HTTP, and small ones keep a link", async (t) => {
+  const { node, client } = await linked(t);
+  const { serve } = node;
+  node.serve = (frame, link) => (frame.body?.message.length ? link.close(1009) : serve(frame, link));
+  const large = "é".repeat(40_000);
+  const ways = [await client.send("q", large), await client.send("q", large), await client.send("q", 1)];
+  assert.deepEqual([ways, node.upgrades], [["http", "http", "link"], 2]);
+});
+
 test("calls use HTTP if links keep breaking before they carry anything", async (t) => {
   const node = await startNode(t);
   node.serve = (_, link) => link.terminate();

@@ -354,7 +354,7 @@ def _token(token: str | Callable[[], str] | None) -> Callable[[], str | None]:
 
 def _tls(authority: str | os.PathLike[str] | ssl.SSLContext | None) -> ssl.SSLContext | None:
     authority = authority or os.environ.get("SELARAS_AUTHORITY") or None
-    if authority is None or isinstance(authority, ssl.SSLContext):
+    if not isinstance(authority, str | os.PathLike):  # gevent replaces the class of contexts
         return authority
     Path(authority).stat()  # the error of ssl would not name a missing file
     return tls_context(authority)

@@ -4,6 +4,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from command import BOUND
 from conftest import ACK, CONSUME, GRANT, HANG_UP, SEND, Backlog, eventually, late, running_node, stored
 from stand_in_link import DECLINE
 
@@ -102,6 +103,45 @@ def test_silent_link_is_replaced_and_its_call_repeated(node, client, monkeypatch
     node.links[-1].is_silent = True
     client.acquire("r", wait=3600).release()
     eventually(lambda: node.links[0].has_ended)
+
+
+@pytest.mark.usefixtures("patience")
+@pytest.mark.parametrize("has_unread_bytes", [False, True])
+def test_thawed_process_opens_a_new_link(node, client, skip_time, has_unread_bytes):
+    client.call("POST", "/cache")
+    skip_time(30)
+    if has_unread_bytes:
+        node.links[0]._write(0x8A, b"")
+        eventually(lambda: node.links[0].has_ended)
+    client.call("POST", "/cache")
+    assert node.requests[0].port != node.requests[1].port
+
+
+@pytest.mark.usefixtures("patience")
+def test_call_that_is_too_large_for_a_gateway_is_repeated_over_http(node, client):
+    def gateway(body):
+        if body["value"] and node.requests[-1].is_on_link:
+            node.links[-1]._write(0x88, (1009).to_bytes(2, "big"))
+        return {}
+
+    node.on("/cache", gateway)
+    for size in (0, 100_000, 100_000, 0):
+        client.call("POST", "/cache", {"value": "x" * size})
+    assert [it.is_on_link for it in node.requests] == [True, True, False, False, True]
+
+
+def test_destructor_can_send_while_the_interpreter_shuts_down(node, command):
+    node.on(SEND, stored())
+    (command.directory / "buffer.py").write_text(
+        "import selaras\n"
+        "class Buffer:\n"
+        "    client = selaras.Selaras(timeout=60)\n"
+        "    def __del__(self): self.client.send('q', 2)\n"
+        "buffer = Buffer()\n"
+        "buffer.client.send('q', 1)\n"
+    )
+    command.start("buffer")
+    assert (command.process.wait(BOUND), node.messages_sent()) == (0, [1, 2])
 
 
 @pytest.mark.usefixtures("patience")

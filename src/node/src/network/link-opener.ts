@@ -26,6 +26,7 @@ export class LinkOpener {
   private failures = 0;
   /** How often a link was refused. While this is positive, calls use HTTP and attempts run in the background. */
   private refusals = 0;
+  private readonly gateway = { requestMaxBytes: Infinity };
   private useless = 0;
   private pausedUntil = -Infinity;
 
@@ -123,7 +124,9 @@ export class LinkOpener {
     const response = await connection.exchange({ method: "GET", path: "/link", token }, headers);
     if (response.status !== 101) return void this.connections.keep(connection);
     if (!isAccepted((name) => response.header(name))) return void connection.fail("closed");
-    const link: Link = new Link(connection.release(response.rest), !!token, this.isOnly, () => this.retired(link));
+    const link: Link = new Link(connection.release(response.rest), !!token, this.isOnly, this.gateway, () =>
+      this.retired(link),
+    );
     await link.welcome;
     return link;
   }

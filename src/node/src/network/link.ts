@@ -24,6 +24,8 @@ const MAX_CALLS = 1500;
 const MAX_WAITS = 1200;
 /** A larger request uses HTTP, so that it does not delay the others. */
 const MAX_REQUEST_CHARS = 64 << 10;
+const LIMITED_REQUEST_BYTES = { least: 1000, most: 30_000 };
+const TOO_BIG = 1009;
 const NORMAL_CLOSURE = Buffer.of(0x03, 0xe8);
 
 interface OpenCall {
@@ -74,11 +76,13 @@ export class Link {
   /**
    * @param hasToken whether the handshake had a token, which the node would apply to a call without one
    * @param isOnly whether the client has no other address
+   * @param gateway what the links to this address have learned about a limit on the size of WebSocket frames
    */
   constructor(
     private readonly socket: Socket,
     private readonly hasToken: boolean,
     private readonly isOnly: boolean,
+    private readonly gateway: { requestMaxBytes: number },
     private readonly onRetired: () => void,
   ) {
     this.welcome = new Promise((resolve, reject) => (this.welcomed = { resolve, reject }));
@@ -111,7 +115,9 @@ export class Link {
   takes(request: Request): boolean {
     const hasCapacity = this.calls.size < (request.waitMs ? MAX_WAITS : MAX_CALLS);
     const endsByItself = request.path !== "/receive";
-    return this.state === "open" && hasCapacity && endsByItself && isSmall(request) && this.serves(request);
+    const limit = this.gateway.requestMaxBytes;
+    const fits = isSmall(request) && (limit === Infinity || Buffer.byteLength(request.body ?? "") <= limit);
+    return this.state === "open" && hasCapacity && endsByItself && fits && this.serves(request);
   }
 
   exchange({ method, path, token, body = "", isPoll, onWritten }: Request, onNote?: OpenCall["onNote"]): Dialogue {
@@ -206,7 +212,7 @@ export class Link {
   }
 
   private received(opcode: number, payload: Buffer): void {
-    if (opcode === CLOSE) this.fail("the node has closed the link");
+    if (opcode === CLOSE) this.closedBy(payload.length < 2 ? undefined : payload.readUInt16BE());
     if (opcode === PING && !this.socket.writableNeedDrain) this.write([encodeMessage(PONG, payload)]);
     const frame = opcode === BINARY ? this.frames.read(payload) : undefined;
     if (!frame) return;
@@ -214,6 +220,13 @@ export class Link {
     this.hasCarried = true;
     if ("note" in frame) this.calls.get(frame.id)?.onNote?.(frame.note);
     else this.replied(frame);
+  }
+
+  private closedBy(code: number | undefined): void {
+    if (code !== TOO_BIG) return this.fail("the node has closed the link");
+    const { least, most } = LIMITED_REQUEST_BYTES;
+    this.gateway.requestMaxBytes = Math.max(least, Math.min(this.gateway.requestMaxBytes / 2, most));
+    this.fail("a gateway has closed the link, because a frame was too large");
   }
 
   private opened(operations: string[]): void {

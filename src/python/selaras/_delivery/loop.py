@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import heapq
 import itertools
+import queue
 import threading
 from collections import deque
 from collections.abc import Callable
 from functools import partial
-from queue import Empty, SimpleQueue
 
 from .._support.threads import now, run_pooled_or_here, spawn
 
@@ -22,7 +22,7 @@ class Loop:
         self._name = name
         self._on_failure = on_failure
         self._mutex = threading.RLock()  # a signal handler may post
-        self._inbox: SimpleQueue[Task] = SimpleQueue()
+        self._inbox: queue.SimpleQueue[Task] = queue.SimpleQueue()
         self._timers: list[tuple[float, int, Task]] = []
         self._numbers = itertools.count()
         self._has_thread = False
@@ -54,7 +54,7 @@ class Loop:
                 return heapq.heappop(self._timers)[2]
             try:
                 return self._inbox.get(timeout=left)
-            except Empty:
+            except queue.Empty:
                 continue
         with self._mutex:
             self._has_thread = not self._inbox.empty()

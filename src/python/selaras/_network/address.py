@@ -6,6 +6,7 @@ import os
 import socket
 import ssl
 from contextlib import suppress
+from functools import partial
 from urllib.parse import urlsplit
 
 
@@ -26,6 +27,8 @@ class Address:
         self._session: ssl.SSLSession | None = None
         self.is_only = is_only
         """Whether the client has no other address, so that this may be a load balancer."""
+        self.link_request_max_bytes = 256_000
+        """A larger request uses HTTP. It shrinks if a gateway limits the size of WebSocket frames."""
         self.host = url.hostname
         self.port = url.port or (usual_port if "://" in address else 8001)
         name = f"[{self.host}]" if ":" in self.host else self.host.encode("idna").decode()
@@ -37,12 +40,20 @@ class Address:
         sock = socket.create_connection((self.host, self.port), timeout)
         try:
             sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            return self._tls.wrap_socket(sock, server_hostname=self.host, session=self._session) if self._tls else sock
+            return self._secure(self._tls, sock) if self._tls else sock
         except BaseException as failure:
             if isinstance(failure, ssl.SSLError):
                 self._session = None
             sock.close()
             raise
+
+    def _secure(self, tls: ssl.SSLContext, sock: socket.socket) -> socket.socket:
+        wrap = tls.wrap_socket
+        if type(tls).__module__ == "ssl" and ssl.SSLContext.__module__.startswith("gevent"):
+            # The context is older than gevent's patches, as with gunicorn --preload, and its own method would fail.
+            tls.sslsocket_class = ssl.SSLSocket
+            wrap = partial(ssl.SSLContext.wrap_socket, tls)
+        return wrap(sock, server_hostname=self.host, session=self._session)
 
     def keep_session(self, sock: socket.socket) -> None:
         """Lets the next connection resume this TLS session. Its ticket arrives with the first response."""

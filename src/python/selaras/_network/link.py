@@ -7,12 +7,14 @@ import os
 import selectors
 import socket
 import ssl
+import sys
 import time
 from collections import deque
 from collections.abc import Callable
 from contextlib import suppress
 from typing import NamedTuple
 
+from .._support.threads import now
 from .address import Address, hang_up
 from .frames import CANCEL, END_OF_WAIT, NOTE, PROTOCOL, REPLY, WELCOME, Frame, FrameReader, ask_frame, frame
 from .responses import NoResponse, Reply, Request
@@ -31,7 +33,10 @@ _PONG_TICKS_BEHIND_BALANCER = 3
 _IDLE_TICKS = 600
 _CALLS_MAX = 1000
 """Half of what a node accepts, since it also counts cancelled calls for a while."""
-_REQUEST_MAX_BYTES = 256_000
+_STALE_SECONDS = 20
+"""Only a suspended process gets to this silence, and its connection may have been dropped meanwhile."""
+_TOO_BIG = (1009).to_bytes(2, "big")
+_LIMITED_REQUEST_BYTES = (1000, 30_000)
 _UNSENT_MAX_BYTES = 8 << 20
 _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
 
@@ -47,6 +52,8 @@ class Link:
     def __init__(self, sock: socket.socket, address: Address, authorization: str, end: float) -> None:
         """Makes the handshake, and waits for the welcome until `end`."""
         self._sock = sock
+        self._address = address
+        self._heard = now()
         self._pong_ticks = _PONG_TICKS_BEHIND_BALANCER if address.is_only else _PONG_TICKS
         self._has_token = bool(authorization)
         self._messages, self._frames = MessageReader(), FrameReader()
@@ -75,7 +82,8 @@ class Link:
     @property
     def is_open(self) -> bool:
         """Whether it takes new calls."""
-        return not (self._is_retired or self._failure)
+        is_stale = now() - self._heard >= _STALE_SECONDS
+        return not (self._is_retired or self._failure or is_stale or sys.is_finalizing())  # which freezes its thread
 
     def offers(self, method: str, path: str) -> bool:
         operation = f"{method} {path.partition('?')[0]}"
@@ -86,7 +94,7 @@ class Link:
     def takes(self, request: Request) -> bool:
         """The node would give the token of the handshake to a call that has none."""
         has_capacity = len(self._calls) < _CALLS_MAX and len(self._unsent) < _UNSENT_MAX_BYTES
-        is_small = len(request.path) + len(request.data or b"") <= _REQUEST_MAX_BYTES
+        is_small = len(request.path) + len(request.data or b"") <= self._address.link_request_max_bytes
         is_own_token = bool(request.authorization) or not self._has_token
         ends_with_reply = request.path != "/receive"  # on a link, that call stays open and sends notes
         fits = has_capacity and is_small and is_own_token and ends_with_reply
@@ -183,7 +191,9 @@ class Link:
             self._outbox.append(encode(PING, b""))
 
     def _note_life(self) -> None:
-        self._quiet_ticks, self._ticks_since_ping = 0, None
+        # What is read after a long silence may have arrived before the process was suspended.
+        self._is_retired |= (moment := now()) - self._heard >= _STALE_SECONDS
+        self._heard, self._quiet_ticks, self._ticks_since_ping = moment, 0, None
 
     def _send(self, opcode: int, payload: bytes) -> None:
         if not self._failure:
@@ -206,16 +216,26 @@ class Link:
             self._unsent += self._outbox.popleft()
         try:
             while self._unsent:
-                del self._unsent[: self._sock.send(self._unsent)]
+                if not (count := self._sock.send(self._unsent)):  # as gevent's TLS socket does when it is full
+                    raise BlockingIOError
+                del self._unsent[:count]
                 if self._is_congested:  # the node is reading, and a ping has to wait its turn
                     self._note_life()
             self._is_congested = False
         except _WOULD_BLOCK:
             self._is_congested = True
+        except OSError:
+            with suppress(OSError):  # a close frame may say why
+                self._read(self._sock.recv(READ_BYTES))
+            raise
 
     def _read(self, data: bytes) -> None:
         self._note_life()
         for opcode, payload in self._messages.read(data):
+            if opcode == CLOSE and payload.startswith(_TOO_BIG):
+                least, most = _LIMITED_REQUEST_BYTES
+                self._address.link_request_max_bytes = max(least, min(self._address.link_request_max_bytes // 2, most))
+                raise ConnectionError("a gateway has closed the link, because a frame was too large")
             if opcode == CLOSE:
                 raise ConnectionError("the node has closed the link")
             if opcode == PING and not self._is_congested:

@@ -6,7 +6,9 @@ import contextvars
 import logging
 import math
 import os
+import queue
 import random
+import sys
 import threading
 import time
 from collections import deque
@@ -14,7 +16,6 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future, as_completed
 from contextlib import contextmanager
 from functools import partial
-from queue import Empty, SimpleQueue
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -48,26 +49,31 @@ class LogLimit:
 
 
 def spawn(name: str, work: Callable[[], object]) -> threading.Thread:
-    """Starts a thread that does not keep the program alive."""
+    """Starts a thread that does not keep the program alive. Raises RuntimeError if it cannot."""
+    _require_threads()
     thread = threading.Thread(target=work, name=f"selaras-{name}", daemon=True)
     thread.start()
     return thread
 
 
-_IDLE_SECONDS = 10
-_idle: deque[SimpleQueue[Callable[[], object]]] = deque()
-"""The inboxes of the threads of the pool that have no work."""
+def _require_threads() -> None:
+    """Daemon threads are frozen by then, and before Python 3.12, starting one hangs."""
+    if sys.is_finalizing():
+        raise RuntimeError("no thread can run while the interpreter shuts down")
 
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_idle.clear)
+
+_IDLE_SECONDS = 10
+_idle: dict[int, deque[queue.SimpleQueue[Callable[[], object]]]] = {}
+"""The inboxes of the pool's threads that have no work. They are kept by process, since uWSGI runs no fork hooks."""
 
 
 def run_pooled(work: Callable[[], object]) -> None:
     """Starts work on an idle thread, or else on a new one. The threads of an executor would keep the program alive."""
+    _require_threads()
     try:
-        inbox = _idle.pop()
-    except IndexError:
-        inbox = SimpleQueue()
+        inbox = _idle[os.getpid()].pop()
+    except LookupError:
+        inbox = queue.SimpleQueue()
         spawn("call", lambda: _serve(inbox))
     inbox.put(work)
 
@@ -79,19 +85,20 @@ def run_pooled_or_here(work: Callable[[], object]) -> None:
         work()
 
 
-def _serve(inbox: SimpleQueue[Callable[[], object]]) -> None:
+def _serve(inbox: queue.SimpleQueue[Callable[[], object]]) -> None:
+    idle = _idle.setdefault(os.getpid(), deque())
     while True:
         try:
             work = inbox.get(timeout=_IDLE_SECONDS)
-        except Empty:
+        except queue.Empty:
             try:
-                _idle.remove(inbox)
+                idle.remove(inbox)
                 return
             except (ValueError, IndexError, RuntimeError):  # its work is on the way, or the pool has just changed
                 continue
         contextvars.Context().run(work)
         del work
-        _idle.append(inbox)
+        idle.append(inbox)
 
 
 def side_by_side(works: Sequence[Callable[[], T]]) -> Iterator[T]:

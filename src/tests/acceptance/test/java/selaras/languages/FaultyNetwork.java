@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +35,8 @@ public final class FaultyNetwork implements AutoCloseable {
   private final AtomicInteger opened = new AtomicInteger();
   private volatile Set<Integer> refusing = Set.of();
   private volatile Set<Integer> silent = Set.of();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile Set<Integer> unread = Set.of();
   private volatile boolean hasLinkCarriedAMessage;
 
   public FaultyNetwork(TestCluster cluster, ServerSocketFactory factory) throws IOException {
@@ -79,6 +82,11 @@ public final class FaultyNetwork implements AutoCloseable {
     silent = Set.of(node);
   }
 
+  /** Is like {@link #silence}, but leaves the bytes unread, so that the client's buffers fill. */
+  void stopReading(int node) {
+    unread = Set.of(node);
+  }
+
   boolean hasLinkCarriedAMessage() {
     return hasLinkCarriedAMessage;
   }
@@ -101,7 +109,7 @@ public final class FaultyNetwork implements AutoCloseable {
         sockets.add(near);
         Thread.ofVirtual().start(() -> connect(near, node, port));
       }
-    } catch (IOException closed) {
+    } catch (IOException ended) {
       // the test has ended
     }
   }
@@ -171,7 +179,9 @@ public final class FaultyNetwork implements AutoCloseable {
       for (int n = from.getInputStream().read(buffer);
           n >= 0 && passes.test(new String(buffer, 0, n, ISO_8859_1));
           n = from.getInputStream().read(buffer)) {
-        if (!silent.contains(node)) {
+        if (unread.contains(node)) {
+          closed.join();
+        } else if (!silent.contains(node)) {
           to.getOutputStream().write(buffer, 0, n);
         }
       }
@@ -182,6 +192,7 @@ public final class FaultyNetwork implements AutoCloseable {
 
   @Override
   public void close() {
+    closed.complete(null);
     entrances.forEach(FaultyNetwork::close);
     disconnect();
   }

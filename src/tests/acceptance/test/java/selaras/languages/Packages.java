@@ -24,7 +24,7 @@ public final class Packages {
         payara/release/clients.sh
       fi
       cp -R target/clients "$PLACE/archives"
-      cp src/tests/acceptance/test/drivers/{driver,worker}.* "$PLACE"
+      cp src/tests/acceptance/test/drivers/{driver,worker}.* src/tests/acceptance/test/hosts/*.py "$PLACE"
       cd "$PLACE"
       python3 -m pip install -q --no-index --disable-pip-version-check --target . archives/*.whl
       echo '{}' >package.json
