@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import selaras.queue.policy.DoesNotFitException;
+import selaras.queue.policy.PollWithdrawnException;
 
 /**
  * Named message queues with at-least-once delivery. Each partition of a queue is first in, first

@@ -3,7 +3,7 @@ package selaras.queue.consumer;
 import java.util.List;
 import selaras.access.LimitReached;
 import selaras.queue.Delivery;
-import selaras.queue.dispatch.Reservation;
+import selaras.queue.dispatch.ReservedBytes;
 
 /** The result of a long poll. */
 public sealed interface ConsumeOutcome {
@@ -12,8 +12,8 @@ public sealed interface ConsumeOutcome {
    *
    * @param reservation must be released when they are written, or no longer needed
    */
-  record Delivered(List<Delivery> deliveries, Reservation reservation) implements ConsumeOutcome {
-    public static final Delivered NOTHING = new Delivered(List.of(), Reservation.NONE);
+  record Delivered(List<Delivery> deliveries, ReservedBytes reservation) implements ConsumeOutcome {
+    public static final Delivered NOTHING = new Delivered(List.of(), ReservedBytes.NONE);
   }
 
   /** Refused: there is no room for another consumer to wait on this node. */

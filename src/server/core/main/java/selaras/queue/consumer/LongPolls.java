@@ -18,8 +18,8 @@ import selaras.queue.dispatch.CreditGrant;
 import selaras.queue.dispatch.CreditGrant.Certainty;
 import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.dispatch.GrantResult;
+import selaras.queue.dispatch.PoolRecipient;
 import selaras.queue.dispatch.PooledQueue;
-import selaras.queue.dispatch.Recipient;
 
 /**
  * Serves each consume call as a pool of the {@link Dispatcher} that closes with its first result. A
@@ -111,7 +111,7 @@ public final class LongPolls {
             });
   }
 
-  private final class Poll implements Recipient {
+  private final class Poll implements PoolRecipient {
     private final Consume command;
     private final Connection connection;
     private final CompletableFuture<ConsumeOutcome> outcome;

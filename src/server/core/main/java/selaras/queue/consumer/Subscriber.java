@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import selaras.access.Owner;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
-import selaras.queue.dispatch.Reservation;
+import selaras.queue.dispatch.ReservedBytes;
 
 /**
  * A subscriber to one queue, which consumes the messages that are pushed to a client. It never
@@ -48,7 +48,7 @@ public final class Subscriber implements AutoCloseable {
   private final Credit credit;
 
   /** That of the latest messages, which are written before the next ones are asked for. */
-  private Reservation unwritten = Reservation.NONE;
+  private ReservedBytes unwritten = ReservedBytes.NONE;
 
   public Subscriber(
       LongPolls longPolls,

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import selaras.queue.Delivery;
-import selaras.queue.DoesNotFitException;
-import selaras.queue.PollWithdrawnException;
 import selaras.queue.QueueBusyException;
 import selaras.queue.dispatch.CreditGrant.Certainty;
 import selaras.queue.dispatch.GrantResult.Consumed;
 import selaras.queue.dispatch.GrantResult.Refused;
+import selaras.queue.policy.DoesNotFitException;
+import selaras.queue.policy.PollWithdrawnException;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreUnavailableException.Extent;
 
@@ -119,7 +119,7 @@ final class DispatchState {
   void abandon(Pool pool) {
     if (!pool.isAbandoned && !pool.isClosed) {
       pool.isAbandoned = true;
-      for (Lease lease : pool.leases.open()) {
+      for (LeaseCall lease : pool.leases.open()) {
         lease.holdsQueue = true;
         lease.member.line.queue.hold();
       }
@@ -142,7 +142,7 @@ final class DispatchState {
     return pools.isEmpty() && !turns.isAnyHeld();
   }
 
-  void leased(Lease lease, List<Delivery> found) {
+  void leased(LeaseCall lease, List<Delivery> found) {
     lease.deliveries = found;
     Member member = lease.member;
     turns.leased(lease);
@@ -153,7 +153,7 @@ final class DispatchState {
     ended(lease);
   }
 
-  void failed(Lease lease, Throwable why) {
+  void failed(LeaseCall lease, Throwable why) {
     Member member = lease.member;
     if (why instanceof DoesNotFitException it) {
       turns.didNotFit(lease, it.bytes());
@@ -187,7 +187,7 @@ final class DispatchState {
     }
   }
 
-  private void ended(Lease lease) {
+  private void ended(LeaseCall lease) {
     Pool pool = lease.member.pool;
     Invariants.require(!lease.hasEnded, "a lease has ended twice");
     lease.hasEnded = true;
@@ -229,20 +229,20 @@ final class DispatchState {
         return; // these messages are reported first
       }
     }
-    List<Lease> rest = pool.leases.takeAllIfEnded(pool.members.size() == 1);
+    List<LeaseCall> rest = pool.leases.takeAllIfEnded(pool.members.size() == 1);
     // a lease that has failed, wholly or in part, may have taken messages that come before others
     boolean isUnwanted =
         pool.isAbandoned || (open.isStanding && (hasRefusal(rest) || hasUnknownOrder(rest)));
     rest.forEach(it -> collect(open, it, isUnwanted));
   }
 
-  private static boolean hasUnknownOrder(List<Lease> leases) {
-    List<Lease> delivering = leases.stream().filter(it -> !it.deliveries.isEmpty()).toList();
+  private static boolean hasUnknownOrder(List<LeaseCall> leases) {
+    List<LeaseCall> delivering = leases.stream().filter(it -> !it.deliveries.isEmpty()).toList();
     return delivering.size() > 1 && delivering.stream().anyMatch(it -> it.position() == 0);
   }
 
-  private static boolean hasRefusal(Iterable<Lease> leases) {
-    for (Lease lease : leases) {
+  private static boolean hasRefusal(Iterable<LeaseCall> leases) {
+    for (LeaseCall lease : leases) {
       if (lease.refusal != null) {
         return true;
       }
@@ -250,7 +250,7 @@ final class DispatchState {
     return false;
   }
 
-  private void collect(OpenGrant open, Lease lease, boolean isUnwanted) {
+  private void collect(OpenGrant open, LeaseCall lease, boolean isUnwanted) {
     if (lease.refusal != null) {
       open.endWith(new Refused(lease.queue(), open.commandOf(lease.member), lease.refusal));
     } else if (isUnwanted) {

@@ -61,11 +61,11 @@ public final class Dispatcher implements AutoCloseable {
   /** A pool of credit. Its methods do not wait for other callers. */
   public final class Credit {
     private final Pool pool;
-    private final Recipient recipient;
+    private final PoolRecipient recipient;
     private final Queue<Runnable> reports = new ConcurrentLinkedQueue<>();
     private final SerialSteps reporting = new SerialSteps();
 
-    private Credit(Recipient recipient, ByteWindow window, boolean isSingleUse) {
+    private Credit(PoolRecipient recipient, ByteWindow window, boolean isSingleUse) {
       this.pool = new Pool(window, isSingleUse, this);
       this.recipient = recipient;
     }
@@ -120,12 +120,12 @@ public final class Dispatcher implements AutoCloseable {
    *
    * @param window that of the consumer's connection
    */
-  public Credit pool(Recipient recipient, ByteWindow window) {
+  public Credit pool(PoolRecipient recipient, ByteWindow window) {
     return new Credit(recipient, window, false);
   }
 
   /** Returns a new pool that also closes with its first result. */
-  public Credit singleUsePool(Recipient recipient, ByteWindow window) {
+  public Credit singleUsePool(PoolRecipient recipient, ByteWindow window) {
     return new Credit(recipient, window, true);
   }
 
@@ -211,7 +211,7 @@ public final class Dispatcher implements AutoCloseable {
 
   private void prepare(Effect effect, List<Runnable> calls, List<Credit> reported) {
     switch (effect) {
-      case Lease it -> calls.add(() -> lease(it));
+      case LeaseCall it -> calls.add(() -> lease(it));
       case Effect.HandBack it -> calls.add(() -> returnToQueue(it));
       case Effect.Listen it -> timer.execute(() -> listen(it)); // in order, and without the lock
       case Effect.Report it -> {
@@ -236,9 +236,9 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   private GrantResult resultOf(Effect.Report report) {
-    Reservation reservation =
+    ReservedBytes reservation =
         report.claims().isEmpty()
-            ? Reservation.NONE
+            ? ReservedBytes.NONE
             : () -> apply(Duty.NOTHING, () -> state.turns().release(report.claims()));
     CreditGrant grant = report.grant();
     return new GrantResult(
@@ -250,7 +250,7 @@ public final class Dispatcher implements AutoCloseable {
         reservation);
   }
 
-  private void lease(Lease lease) {
+  private void lease(LeaseCall lease) {
     Futures.begun(
             () -> {
               lease.member.queue.check().run();
@@ -269,7 +269,7 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   /** A busy queue counts as empty for a consumer that waits, since a notification follows. */
-  private void endLease(Lease lease, List<Delivery> found, Throwable failure) {
+  private void endLease(LeaseCall lease, List<Delivery> found, Throwable failure) {
     Throwable why = failure == null ? null : Futures.causeOf(failure);
     Pool pool = lease.member.pool;
     if (why == null || (why instanceof QueueBusyException && lease.command.waits())) {

@@ -6,7 +6,7 @@ import selaras.queue.Delivery;
 
 /** Something that the rules want done. */
 sealed interface Effect
-    permits Lease, Effect.Report, Effect.Closed, Effect.HandBack, Effect.Listen {
+    permits LeaseCall, Effect.Report, Effect.Closed, Effect.HandBack, Effect.Listen {
   /** A result for a pool's recipient. Its claims are released when its messages are written. */
   record Report(
       Pool pool,
@@ -19,7 +19,7 @@ sealed interface Effect
 
   record Closed(Pool pool) implements Effect {}
 
-  /** Messages to return to their queue, which is held until {@link DispatchState#returned}. */
+  /** Messages to return to their queue, which is held until {@link Turns#returned}. */
   record HandBack(String queue, List<Delivery> deliveries) implements Effect {}
 
   /** Subscribes to the notifications of a queue, or unsubscribes. */

@@ -20,7 +20,7 @@ public record GrantResult(
     Duration waited,
     int nextLease,
     List<OfQueue> responses,
-    Reservation reservation) {
+    ReservedBytes reservation) {
   /** The response of one queue. */
   public sealed interface OfQueue {
     String queue();

@@ -19,12 +19,12 @@ final class LeaseOrder {
   /** Two round trips are in flight at a time, and the third lease waits for the next one. */
   private static final int MAX_IN_FLIGHT = 3;
 
-  private final Deque<Lease> open = new ArrayDeque<>();
+  private final Deque<LeaseCall> open = new ArrayDeque<>();
 
   /** The position of the latest messages that were passed on, or 0 if it is unknown. */
   private long position;
 
-  void add(Lease lease) {
+  void add(LeaseCall lease) {
     open.add(lease);
   }
 
@@ -33,7 +33,7 @@ final class LeaseOrder {
   }
 
   /** Returns the leases that were not passed on yet, in the order in which they began. */
-  Iterable<Lease> open() {
+  Iterable<LeaseCall> open() {
     return open;
   }
 
@@ -51,15 +51,15 @@ final class LeaseOrder {
   }
 
   /** Removes the first leases, as far as nothing can lie between them. */
-  List<Lease> takeConsecutive() {
-    List<Lease> taken = new ArrayList<>();
+  List<LeaseCall> takeConsecutive() {
+    List<LeaseCall> taken = new ArrayList<>();
     while (!open.isEmpty() && isNext(open.getFirst())) {
       taken.add(pass(open.removeFirst()));
     }
     return taken;
   }
 
-  private boolean isNext(Lease lease) {
+  private boolean isNext(LeaseCall lease) {
     return lease.hasEnded
         && lease.refusal == null
         && (lease.deliveries.isEmpty()
@@ -67,20 +67,20 @@ final class LeaseOrder {
   }
 
   /** Removes all leases if they have all ended, and else none. */
-  List<Lease> takeAllIfEnded(boolean areOfOneQueue) {
+  List<LeaseCall> takeAllIfEnded(boolean areOfOneQueue) {
     if (!open.stream().allMatch(it -> it.hasEnded)) {
       return List.of();
     }
-    List<Lease> all = new ArrayList<>(open);
+    List<LeaseCall> all = new ArrayList<>(open);
     open.clear();
     if (areOfOneQueue) {
-      all.sort(Comparator.comparingLong(Lease::position));
+      all.sort(Comparator.comparingLong(LeaseCall::position));
       all.forEach(this::pass);
     }
     return all;
   }
 
-  private Lease pass(Lease lease) {
+  private LeaseCall pass(LeaseCall lease) {
     position = lease.deliveries.isEmpty() ? position : lease.position();
     return lease;
   }

@@ -89,7 +89,7 @@ final class OpenGrant {
   }
 
   /** Adds the messages of a lease behind those that its next result has already. */
-  void add(Lease lease) {
+  void add(LeaseCall lease) {
     responses.merge(
         lease.queue(),
         new Consumed(lease.queue(), commandOf(lease.member), lease.deliveries),

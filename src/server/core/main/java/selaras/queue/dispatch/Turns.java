@@ -280,14 +280,14 @@ final class Turns {
         new Consume.Dispatch(
             claim.get().bytes(), open.isStanding ? open.rounds : 0, line.queue.isAdmitted(member));
     Consume command = open.commandOf(member).atMost(credit).dispatched(how);
-    Lease lease = new Lease(member, command, claim.get(), line.begin(event(), isTurn), now);
+    LeaseCall lease = new LeaseCall(member, command, claim.get(), line.begin(event(), isTurn), now);
     open.spend(credit);
     member.pool.leases.add(lease);
     effects.accept(lease);
     return true;
   }
 
-  void leased(Lease lease) {
+  void leased(LeaseCall lease) {
     Member member = lease.member;
     List<Delivery> found = lease.deliveries;
     if (found.isEmpty() && !lease.command.waits() && lease.command.requestId().isPresent()) {
@@ -304,18 +304,18 @@ final class Turns {
     ended(lease);
   }
 
-  void didNotFit(Lease lease, long bytes) {
+  void didNotFit(LeaseCall lease, long bytes) {
     lease.member.line.didNotFit(lease.look, bytes);
     ended(lease);
   }
 
-  void failed(Lease lease) {
+  void failed(LeaseCall lease) {
     lease.member.line.failed(lease.look);
     lease.member.line.queue.dismiss(lease.member);
     ended(lease);
   }
 
-  private void ended(Lease lease) {
+  private void ended(LeaseCall lease) {
     List<Delivery> found = lease.deliveries;
     lease.member.used(
         found.size(), lease.command.max(), !found.isEmpty() && !found.getLast().isLast());

@@ -4,9 +4,9 @@
  * selaras.queue}.
  *
  * <pre>
- * grant, end, close ───────┐                      ┌─► Lease    a consume call to the store
- * send, notification ──────┼─► DispatchState ─────┼─► Report   a result for a consumer
- * result, write, deadline ─┘                      └─► HandBack messages that reached nobody
+ * grant, end, close ───────┐                      ┌─► LeaseCall a consume call to the store
+ * send, notification ──────┼─► DispatchState ─────┼─► Report    a result for a consumer
+ * result, write, deadline ─┘                      └─► HandBack  messages that reached nobody
  * </pre>
  *
  * <p>{@code DispatchState} holds the rules. It has no clock, thread or store, so {@code

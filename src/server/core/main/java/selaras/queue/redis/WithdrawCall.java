@@ -8,6 +8,7 @@ import selaras.queue.Consume;
 import selaras.queue.MessageId;
 import selaras.queue.Partition;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.PollTokens;
 import selaras.store.redis.ScriptCall;
 
 /**

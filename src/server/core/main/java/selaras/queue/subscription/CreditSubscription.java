@@ -12,7 +12,7 @@ import selaras.queue.dispatch.ByteWindow;
 import selaras.queue.dispatch.CreditGrant;
 import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.dispatch.GrantResult;
-import selaras.queue.dispatch.Recipient;
+import selaras.queue.dispatch.PoolRecipient;
 
 /** The pools of one client on this node. Thread-safe. */
 public final class CreditSubscription {
@@ -52,7 +52,7 @@ public final class CreditSubscription {
     ByteWindow window();
   }
 
-  private final class OfPool implements Recipient {
+  private final class OfPool implements PoolRecipient {
     @Override
     public void accept(GrantResult result) {
       client.accept(result);

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import selaras.async.ElasticExecutor;
 import selaras.async.ResponseBacklog;
-import selaras.queue.dispatch.Reservation;
+import selaras.queue.dispatch.ReservedBytes;
 
 /**
  * Writes long responses in separate threads. When a client reads slowly or not at all and the
@@ -55,7 +55,7 @@ public class LargeResponses {
    * @param reservation is released when the call's response is written
    */
   public <T> CompletableFuture<T> ofMessages(
-      Call call, T messages, long chars, Reservation reservation) {
+      Call call, T messages, long chars, ReservedBytes reservation) {
     Runnable release = () -> call.connection().afterResponse(reservation::release);
     CompletableFuture<T> known = CompletableFuture.completedFuture(messages);
     if (chars <= SHORT_CHARS) {

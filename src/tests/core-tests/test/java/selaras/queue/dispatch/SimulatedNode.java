@@ -123,7 +123,7 @@ final class SimulatedNode {
 
   private void carryOut(Effect effect) {
     switch (effect) {
-      case Lease it -> {
+      case LeaseCall it -> {
         leases++;
         claims.add(it.claim);
         after(hop(), () -> lease(it));
@@ -139,7 +139,7 @@ final class SimulatedNode {
     }
   }
 
-  private void lease(Lease lease) {
+  private void lease(LeaseCall lease) {
     try {
       if (happens(1)) {
         throw StoreUnavailableException.noMaster("a failover");
@@ -156,7 +156,7 @@ final class SimulatedNode {
   }
 
   /** A node gives back the messages from one that it cannot read on. */
-  private List<Delivery> withUnreadablePage(Lease lease, List<Delivery> leased) {
+  private List<Delivery> withUnreadablePage(LeaseCall lease, List<Delivery> leased) {
     if (leased.size() < 2 || !happens(5)) {
       return leased;
     }

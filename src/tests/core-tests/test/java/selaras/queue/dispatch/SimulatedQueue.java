@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
-import selaras.queue.DoesNotFitException;
 import selaras.queue.Message;
 import selaras.queue.MessageId;
-import selaras.queue.PollWithdrawnException;
 import selaras.queue.Receipt;
+import selaras.queue.policy.DoesNotFitException;
+import selaras.queue.policy.PollWithdrawnException;
 
 /** A queue as {@code consume.lua} and {@code withdraw.lua} keep it. Its leases never expire. */
 final class SimulatedQueue {

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
-import selaras.queue.DoesNotFitException;
 import selaras.queue.Ordering;
+import selaras.queue.policy.DoesNotFitException;
 import selaras.selector.Selector;
 
 /** A consume call leases no more than the bytes that its node has reserved for it. */

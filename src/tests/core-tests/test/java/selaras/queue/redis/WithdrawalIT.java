@@ -16,9 +16,9 @@ import selaras.queue.Delivery;
 import selaras.queue.MessageId;
 import selaras.queue.Ordering;
 import selaras.queue.Partition;
-import selaras.queue.PollWithdrawnException;
 import selaras.queue.Produce;
 import selaras.queue.QueueDefinition;
+import selaras.queue.policy.PollWithdrawnException;
 import selaras.testing.Eventually;
 
 /** Tests the return of messages whose response has not reached the consumer. */

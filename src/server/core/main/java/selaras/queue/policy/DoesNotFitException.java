@@ -1,4 +1,4 @@
-package selaras.queue;
+package selaras.queue.policy;
 
 /** Says that a consume call has leased nothing, because it needs a larger reservation. */
 public final class DoesNotFitException extends RuntimeException {
@@ -11,10 +11,7 @@ public final class DoesNotFitException extends RuntimeException {
     this.bytes = bytes;
   }
 
-  /**
-   * Returns the {@linkplain Consume.Dispatch#reservedBytes reservation} that would have been
-   * enough.
-   */
+  /** Returns the reservation that would have been enough. */
   public long bytes() {
     return bytes;
   }

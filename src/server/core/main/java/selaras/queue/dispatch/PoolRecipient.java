@@ -1,7 +1,7 @@
 package selaras.queue.dispatch;
 
 /** The consumer behind a pool. It is called by one thread at a time, and never under a lock. */
-public interface Recipient {
+public interface PoolRecipient {
   /** Takes the results in their order. */
   void accept(GrantResult result);
 

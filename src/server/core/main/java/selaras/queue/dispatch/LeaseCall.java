@@ -5,7 +5,7 @@ import selaras.queue.Consume;
 import selaras.queue.Delivery;
 
 /** One consume call, from the decision to make it until its messages are reported. */
-final class Lease implements Effect {
+final class LeaseCall implements Effect {
   final Member member;
   final Consume command;
   final ByteBudget.Claim claim;
@@ -21,7 +21,8 @@ final class Lease implements Effect {
   /** Why it has failed, or null. */
   Throwable refusal;
 
-  Lease(Member member, Consume command, ByteBudget.Claim claim, Line.Look look, long beganNanos) {
+  LeaseCall(
+      Member member, Consume command, ByteBudget.Claim claim, Line.Look look, long beganNanos) {
     this.member = member;
     this.command = command;
     this.claim = claim;

@@ -1,4 +1,4 @@
-package selaras.queue;
+package selaras.queue.policy;
 
 /** Says that a consume call has leased nothing, because its consumer has withdrawn the poll. */
 public final class PollWithdrawnException extends RuntimeException {

@@ -1,4 +1,4 @@
-package selaras.queue.redis;
+package selaras.queue.policy;
 
 import java.util.HexFormat;
 import selaras.access.Owner;
@@ -11,21 +11,21 @@ import selaras.access.Sha256;
  *
  * @param mark what the tokens begin with, such as the mark of the consumer
  */
-record PollTokens(String pollId, Owner owner, String mark) {
+public record PollTokens(String pollId, Owner owner, String mark) {
   private static final int DIGITS = 16;
   private static final int NUMBER_DIGITS = 5;
 
   /** Returns the token of the first call, which is all that a poll of a 0.10 node has. */
-  String first() {
+  public String first() {
     return owner.mark(mark + Sha256.of(pollId).substring(0, DIGITS));
   }
 
-  String later(int number) {
+  public String later(int number) {
     return owner.mark(laterPrefix() + HexFormat.of().toHexDigits(number, NUMBER_DIGITS));
   }
 
   /** Returns what comes before the number in a later token. */
-  String laterPrefix() {
+  public String laterPrefix() {
     return mark + Sha256.of(owner.scope(pollId + "/")).substring(0, DIGITS - NUMBER_DIGITS);
   }
 }
