@@ -13,7 +13,7 @@ from .channel import Channel
 
 _TICK_SECONDS = 0.05
 _REAP_SECONDS = 5
-_KEEPER = "import sys; sys.path[:] = *filter(None, sys.path), sys.argv.pop(1); import keeper; keeper.main()"
+_KEEPER = "import sys; sys.path[:] = sys.argv.pop(1), *filter(None, sys.path); import keeper; keeper.main()"
 _MAIN = "import sys; sys.path[:] = sys.argv[2:]; from selaras._command.child import main; main()"
 
 

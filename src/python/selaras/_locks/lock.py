@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Any, TypedDict
 
 from .._errors import LockLostError, LockTimeoutError, ProblemError, SelarasError, UnavailableError
-from .._support.threads import Cancelled, Flag, log, now, spawn
+from .._support.threads import Cancelled, Flag, log, now, require_threads, spawn
 from .._transport.transport import Call, Series, Transport
 from .._values import Duration, Fence, given, millis, seconds, segment
 from .lease import LEASE_MIN_SECONDS, Lease, Leased, is_gone
@@ -175,6 +175,7 @@ def acquire(
     end = now() + seconds("wait", wait)
     length = seconds("lease", lease, LEASE_MIN_SECONDS)
     ttl = {"ttl_ms": millis("lease", length)}
+    require_threads()  # nothing could renew the lock, or release it
     with transport.series() as series:
         while True:
             # Each request has a holder of its own, so that no other thread or late attempt shares its lock.

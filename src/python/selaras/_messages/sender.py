@@ -16,7 +16,7 @@ from typing import Any, Literal, TypeVar
 from urllib.parse import unquote
 
 from .._errors import PartlySentError, ProblemError, SelarasError, UnavailableError, error_of
-from .._support.threads import Flag, backoff, log, now, task_cancel
+from .._support.threads import Flag, backoff, is_in_gevent_pool, log, now, task_cancel
 from .._transport.shared import SHARED_MAX_BYTES, Outcome, SharedCalls, send_together
 from .._transport.transport import Call, Transport
 from .._values import Fence, batches, fence_member, given, millis, segment, to_json
@@ -98,7 +98,7 @@ class Sender:
 
     def _store(self, send: Send) -> dict[str, Any]:
         self.ask_token(send)
-        if not send.may_share:
+        if not send.may_share or is_in_gevent_pool():
             return self.send_alone(send)
         with self._calls_of(send).alone() as is_alone:
             if is_alone:

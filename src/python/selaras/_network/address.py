@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import _socket
 import os
 import socket
 import ssl
@@ -64,4 +65,6 @@ class Address:
 def hang_up(sock: socket.socket) -> None:
     """Wakes a thread that reads, and ends the connection even if a forked process has a copy of it."""
     with suppress(OSError):
-        socket.socket.shutdown(sock, socket.SHUT_RDWR)  # that of SSLSocket is not safe beside a reader
+        # That of SSLSocket is not safe beside a reader. The socket may be older than gevent's patches.
+        plain = _socket.socket if isinstance(sock, _socket.socket) else socket.socket
+        plain.shutdown(sock, socket.SHUT_RDWR)

@@ -50,16 +50,26 @@ class LogLimit:
 
 def spawn(name: str, work: Callable[[], object]) -> threading.Thread:
     """Starts a thread that does not keep the program alive. Raises RuntimeError if it cannot."""
-    _require_threads()
+    require_threads()
     thread = threading.Thread(target=work, name=f"selaras-{name}", daemon=True)
     thread.start()
     return thread
 
 
-def _require_threads() -> None:
+def is_in_gevent_pool() -> bool:
+    """Whether this is a thread of gevent's native pool. Setting an event for which it waits freezes the process."""
+    monkey = sys.modules.get("gevent.monkey")
+    if not (monkey and monkey.is_module_patched("threading")):
+        return False
+    return type(sys.modules["gevent"].getcurrent()).__module__ == "gevent.threadpool"
+
+
+def require_threads() -> None:
     """Daemon threads are frozen by then, and before Python 3.12, starting one hangs."""
     if sys.is_finalizing():
         raise RuntimeError("no thread can run while the interpreter shuts down")
+    if is_in_gevent_pool():
+        raise RuntimeError("this call needs a greenlet, and cannot be made from gevent's thread pool")
 
 
 _IDLE_SECONDS = 10
@@ -69,13 +79,15 @@ _idle: dict[int, deque[queue.SimpleQueue[Callable[[], object]]]] = {}
 
 def run_pooled(work: Callable[[], object]) -> None:
     """Starts work on an idle thread, or else on a new one. The threads of an executor would keep the program alive."""
-    _require_threads()
+    require_threads()
     try:
         inbox = _idle[os.getpid()].pop()
     except LookupError:
         inbox = queue.SimpleQueue()
+        inbox.put(work)  # first, since gevent.Timeout may interrupt spawn() after the thread has started
         spawn("call", lambda: _serve(inbox))
-    inbox.put(work)
+    else:
+        inbox.put(work)
 
 
 def run_pooled_or_here(work: Callable[[], object]) -> None:

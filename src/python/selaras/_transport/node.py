@@ -9,7 +9,7 @@ import threading
 import time
 import weakref
 from collections.abc import Callable
-from contextlib import nullcontext
+from contextlib import closing, nullcontext
 from functools import partial
 
 from .._network.address import Address
@@ -17,7 +17,7 @@ from .._network.connections import AwaitReply, Connections, Turns
 from .._network.link import DECLINED, Link
 from .._network.link_opener import LinkOpener
 from .._network.responses import NoResponse, Reply, Request, Response
-from .._support.threads import Cancelled, Flag, now
+from .._support.threads import Cancelled, Flag, is_in_gevent_pool, now
 from .routing import Health
 
 PROBE = Request("GET", "/health/live", None, "")
@@ -83,6 +83,10 @@ class Node:
     def exchange(
         self, request: Request, timeout: float, cancel: Flag, wait: float = 0, on_overdue: OnOverdue = _give_up
     ) -> Reply:
+        if is_in_gevent_pool():
+            end = now() + timeout
+            with closing(Connections(self._address)) as own:
+                return own.exchange(request, end, partial(_await_reply, end, partial(on_overdue, False)), cancel)
         end, channels, reply = now() + timeout, self._channels(), None
         # The role is asked of all nodes, and most of them need no link.
         link = channels.opener.link if request.path == "/role" else self.link(request.authorization, end, cancel)
