@@ -4179,7 +4179,7 @@ components:
       type: object
       description: >-
         Makes a job unique. If an open job has this name, nothing is queued, and the response has duplicate and that
-        job's IDs. Requires job_id and 0.10 nodes. Not for the parts or the message of a join.
+        job's IDs. Requires job_id. Not for the parts or the message of a join.
       required: [unique]
       x-rejects-unknown-fields: true # Payara drops the whole document if additionalProperties is a boolean
       properties:

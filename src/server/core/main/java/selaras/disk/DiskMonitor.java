@@ -25,7 +25,7 @@ public final class DiskMonitor implements AutoCloseable {
 
   private static final String PEAKS = "-PEAKS ";
 
-  /** A line in a report. Release 0.9 ignores it and never sends it. */
+  /** A line in a report. */
   private static final String AT_REST = "AT-REST\n";
 
   private static final long ALERT_NANOS = Duration.ofSeconds(3).toNanos();

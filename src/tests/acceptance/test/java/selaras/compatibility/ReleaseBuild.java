@@ -20,6 +20,9 @@ public enum ReleaseBuild {
   /** The release whose nodes run beside those of this build during an upgrade. */
   LAST("0.10.0", "4eaad0b0"),
 
+  /** The last release whose clients opened connections for each queue that they consumed. */
+  WITH_CONNECTIONS_PER_QUEUE("0.9.0", "b771e9ac"),
+
   /** The last release that kept all finished jobs in Redis. */
   WITHOUT_PAGED_HISTORY("0.7.0", "7a6e3784"),
 

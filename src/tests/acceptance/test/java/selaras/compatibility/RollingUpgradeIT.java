@@ -1,7 +1,6 @@
 package selaras.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import redis.clients.jedis.Jedis;
 import selaras.cli.Cli;
 import selaras.client.Options;
 import selaras.client.Selaras;
-import selaras.client.job.JobOptions;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
 import selaras.testing.Ports;
@@ -79,7 +77,7 @@ class RollingUpgradeIT {
     var ofRelease = new StoredWork(1, api(0), redis);
 
     for (int node : NODES) {
-      assertThat(hasOpenedGate("0.10")).as("beside a node of the release").isFalse();
+      assertThat(hasOpenedGate("0.11")).as("beside a node of the release").isFalse();
       nodes.get(node).close();
       nodes.set(node, start(node, Path.of("")));
       NodeProcess.awaitReady(nodes);
@@ -99,18 +97,17 @@ class RollingUpgradeIT {
         new StoredWork(2, api(0), redis).isFinishedBy(api(1));
         changedDefinitionsApplyAtOnce();
         bothBuildsRecognizeADuplicate();
-        bothBuildsRefuseAUniqueJob();
+        bothBuildsRecognizeAUniqueJob();
         MessagesOfTwoBuilds.exchange(release, port, port + 2);
       }
     }
-    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.10"));
+    Eventually.holds("the gate of this build opens", TIMEOUT, () -> hasOpenedGate("0.11"));
     Eventually.holds(
         "the members report this release",
         TIMEOUT,
-        () -> api(0).get(1, "/cluster/members").ok().string("release").equals("0.10"));
+        () -> api(0).get(1, "/cluster/members").ok().string("release").equals("0.11"));
     jobsAndJoinsWork("upgraded");
-    assertThat(send(0, "unique", UNIQUE.formatted("a")).ok().json()).doesNotContainKey("duplicate");
-    assertThat(send(1, "unique", UNIQUE.formatted("b")).ok().string("job_id")).isEqualTo("a");
+    assertThat(send(1, "unique", UNIQUE.formatted("c")).ok().string("job_id")).isEqualTo("a");
     ofRelease.isFinishedBy(api(1));
     assertThat(send(1, "once", ONCE).json()).containsKey("duplicate");
     assertThat(api(0).get(1, "/job/mixed/early").ok().number("result")).isEqualTo(7);
@@ -153,7 +150,7 @@ class RollingUpgradeIT {
       api.post(1, "/queue/pace/paced", "{\"rate\":1}").ok();
       api(1 - node).post(1, "/queue/cancel/paced", "{\"name\":\"n\"}").ok();
       api.send("PUT", 1, "/schedule/paced", "application/json", schedule).ok();
-      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.9");
+      assertThat(api.get(1, "/cluster/members").ok().string("release")).isEqualTo("0.10");
 
       Cli cli = Cli.at(port + 2 * node);
       assertThat(cli.run("backup", "save", HOME.resolve("backup-" + node).toString()).ok())
@@ -182,13 +179,9 @@ class RollingUpgradeIT {
   }
 
   /** Only the first node is new. */
-  private void bothBuildsRefuseAUniqueJob() {
-    assertThat(send(0, "unique", UNIQUE.formatted("a")).string("title"))
-        .isEqualTo("upgrade pending");
-    try (Selaras client = Selaras.connect("http://127.0.0.1:" + (port + 2))) {
-      assertThatThrownBy(() -> client.submit("unique", 1, JobOptions.uniqueUntilFinished("n")))
-          .hasMessageContaining("unique jobs require Selaras 0.10");
-    }
+  private void bothBuildsRecognizeAUniqueJob() {
+    assertThat(send(0, "unique", UNIQUE.formatted("a")).ok().json()).doesNotContainKey("duplicate");
+    assertThat(send(1, "unique", UNIQUE.formatted("b")).ok().string("job_id")).isEqualTo("a");
   }
 
   private Answer send(int node, String queue, String members) {

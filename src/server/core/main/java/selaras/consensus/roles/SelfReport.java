@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import selaras.cluster.NodeId;
 
 /**
- * What only a node itself knows. It is sent as a line of text, of which 0.9 reads the first three
- * words.
+ * What only a node itself knows. It is sent as a line of text.
  *
  * @param offered see {@link RedisView#offered}
  * @param at when it was made or received, in nanoseconds of this node's clock

@@ -1,26 +1,18 @@
 package selaras.web.queue;
 
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import selaras.queue.MessageTerms;
 import selaras.queue.MessageTerms.Uniqueness;
-import selaras.store.UpgradeGate;
-import selaras.store.UpgradeLevel;
 import selaras.web.http.Body;
 import selaras.web.http.Problem;
 
-/**
- * Reads the {@code name} of a new message: a string, or an object for a unique job. A 0.9 node
- * rejects the object, whereas it would ignore a separate field and replace the job. Thread-safe.
- */
+/** Reads the {@code name} of a new message: a string, or an object for a unique job. */
 @Singleton
 class MessageNames {
   private static final String NAME = "name";
   private static final List<String> FIELDS = List.of("unique", "until", "record");
-
-  @Inject private UpgradeGate upgrade;
 
   MessageTerms addTo(MessageTerms terms, Body message) {
     if (message.isObject(NAME)) {
@@ -46,7 +38,6 @@ class MessageNames {
     Optional<String> name = Optional.of(options.name("unique"));
     boolean endsAtStart = options.choice("until", "finished", "started").equals("started");
     var rule = new Uniqueness(endsAtStart, options.flag("record"));
-    upgrade.require(UpgradeLevel.RELEASE_0_10, "unique jobs");
     return terms.named(name).unique(Optional.of(rule));
   }
 }

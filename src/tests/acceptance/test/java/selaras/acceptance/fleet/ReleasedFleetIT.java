@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import selaras.compatibility.ReleaseBuild;
 import selaras.testing.cluster.TestCluster;
 
-/** The Java client of the last release opens TLS connections for each queue that it consumes. */
+/** The Java client of release 0.9 opens TLS connections for each queue that it consumes. */
 @Tag("release")
 @Tag("archive")
 final class ReleasedFleetIT {
@@ -17,7 +17,7 @@ final class ReleasedFleetIT {
 
   @Test
   void fleetOfReleasedClients_recovers_withoutAnElection() throws Exception {
-    Path release = ReleaseBuild.LAST.build();
+    Path release = ReleaseBuild.WITH_CONNECTIONS_PER_QUEUE.build();
     TestCluster cluster = TestCluster.shared();
 
     Fleet.run(
