@@ -374,7 +374,7 @@ final class PackageRuleTest {
         .and() // loaded only if the program has this API
         .doNotHaveFullyQualifiedName("selaras.client.messaging.CurrentTrace$OpenTelemetry")
         .and()
-        .doNotHaveFullyQualifiedName("selaras.client.outbox.HikariSibling")
+        .haveNameNotMatching("selaras.client.outbox.HikariSibling.*")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(

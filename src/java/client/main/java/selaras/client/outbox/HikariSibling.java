@@ -9,7 +9,7 @@ import javax.sql.DataSource;
  * A small HikariCP pool with the settings of the application's. The only class that needs HikariCP,
  * so loading it fails with a {@link LinkageError} in applications without it.
  */
-final class HikariSibling extends HikariDataSource implements RelayConnections.OwnPool {
+class HikariSibling extends HikariDataSource implements RelayConnections.OwnPool {
   /** One for the relay, and one for {@link OutboxQueries}. */
   private static final int SIZE = 2;
 
@@ -36,7 +36,15 @@ final class HikariSibling extends HikariDataSource implements RelayConnections.O
   /** Returns a pool that has not connected yet, or null if there is no open one to copy. */
   static RelayConnections.OwnPool of(DataSource database) {
     HikariDataSource original = behind(database);
-    return original == null || original.isClosed() ? null : new HikariSibling(database, original);
+    if (original == null || original.isClosed()) {
+      return null;
+    }
+    try {
+      HikariDataSource.class.getMethod("getCredentials");
+      return new SinceVersion6(database, original);
+    } catch (NoSuchMethodException older) {
+      return new HikariSibling(database, original);
+    }
   }
 
   private static HikariDataSource behind(DataSource database) {
@@ -66,11 +74,6 @@ final class HikariSibling extends HikariDataSource implements RelayConnections.O
 
   /** Follows credentials that the application rotates. */
   @Override
-  public Credentials getCredentials() {
-    return original.getCredentials();
-  }
-
-  @Override
   public String getUsername() {
     return original.getUsername();
   }
@@ -78,5 +81,17 @@ final class HikariSibling extends HikariDataSource implements RelayConnections.O
   @Override
   public String getPassword() {
     return original.getPassword();
+  }
+
+  /** HikariCP reflects on a pool's methods, which fails if one names a class that it lacks. */
+  private static final class SinceVersion6 extends HikariSibling {
+    SinceVersion6(DataSource database, HikariDataSource original) {
+      super(database, original);
+    }
+
+    @Override
+    public Credentials getCredentials() {
+      return super.original.getCredentials();
+    }
   }
 }

@@ -15,11 +15,12 @@ import javax.sql.DataSource;
  * The connections for the outbox's own statements. Callers that wait for a job may hold every
  * connection of the application's pool, so these come from a copy of that pool where one can be
  * made. Otherwise, one of its connections is reserved. Thread-safe.
+ *
+ * <p>Any failure replaces the copy's connections. They may still validate after a failover or a
+ * rotation of credentials, and the application resets only its own pool.
  */
 final class RelayConnections {
   private static final System.Logger LOG = System.getLogger("selaras.client");
-  private static final String READ_ONLY_TRANSACTION = "25006";
-  private static final int MYSQL_READ_ONLY = 1290;
 
   /** How long the application's pool stands in for a copy that can no longer connect. */
   private static final long FALLBACK_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -57,8 +58,10 @@ final class RelayConnections {
       }
       reserved.release(); // it may have stood in for the copy
       return work.run(own);
-    } catch (SQLException e) {
-      noteFailure(e);
+    } catch (SQLException | RuntimeException e) {
+      if (chosen instanceof OwnPool own) {
+        own.reconnect();
+      }
       throw e;
     }
   }
@@ -78,16 +81,6 @@ final class RelayConnections {
       }
       discard(own); // the application's pool may have all the connections that the database allows
       return choose() instanceof OwnPool another ? another.getConnection() : null;
-    }
-  }
-
-  /** Leaves a server that a failover has made read-only. Nobody else resets the outbox's pool. */
-  private void noteFailure(SQLException failure) {
-    boolean isReadOnly =
-        READ_ONLY_TRANSACTION.equals(failure.getSQLState())
-            || failure.getErrorCode() == MYSQL_READ_ONLY;
-    if (isReadOnly && chosen instanceof OwnPool own) {
-      own.reconnect();
     }
   }
 
@@ -149,7 +142,7 @@ final class RelayConnections {
     try {
       own.getConnection().close();
       return true;
-    } catch (SQLException | RuntimeException e) {
+    } catch (SQLException | RuntimeException | LinkageError e) {
       return false;
     }
   }
@@ -162,7 +155,7 @@ final class RelayConnections {
         return true;
       }
       problem = "they lead to " + found + " instead of " + expected;
-    } catch (SQLException | RuntimeException e) {
+    } catch (SQLException | RuntimeException | LinkageError e) {
       problem = e.toString();
     }
     LOG.log(

@@ -27,7 +27,6 @@ final class ReservedConnection {
   private static final long TRIAL_MILLIS = 250;
   private static final long EXCHANGE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final int VALIDATION_SECONDS = 2;
 
   private final DataSource pool;
   private final Executor background;
@@ -37,6 +36,10 @@ final class ReservedConnection {
   private long trialAt = System.nanoTime();
   private boolean hasLentTwo;
   private Connection kept;
+
+  /** One failure may be a deadlock, which is not worth losing the connection to a caller. */
+  private boolean hasKeptFailed;
+
   private long exchangeAt;
   private long neededAt;
   private long lentBackUntil = System.nanoTime();
@@ -62,10 +65,11 @@ final class ReservedConnection {
       }
       exchangeIfDue();
       return work.run(kept);
-    } catch (SQLException e) {
-      if (isBroken()) {
+    } catch (SQLException | RuntimeException e) {
+      if (hasKeptFailed) {
         giveBack();
       }
+      hasKeptFailed = true;
       throw e;
     } finally {
       if (!mayKeep()) {
@@ -88,6 +92,7 @@ final class ReservedConnection {
 
   private void keep(Connection connection) {
     kept = connection;
+    hasKeptFailed = false;
     neededAt = System.nanoTime();
     exchangeAt = neededAt + EXCHANGE_NANOS;
   }
@@ -154,14 +159,6 @@ final class ReservedConnection {
     Connection fresh = next.join();
     next = CompletableFuture.completedFuture(null);
     return fresh;
-  }
-
-  private boolean isBroken() {
-    try {
-      return kept == null || !kept.isValid(VALIDATION_SECONDS);
-    } catch (SQLException e) {
-      return true;
-    }
   }
 
   private void giveBack() {

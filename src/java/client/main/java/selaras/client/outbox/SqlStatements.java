@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -66,16 +67,11 @@ final class SqlStatements {
   }
 
   <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) throws SQLException {
-    String onPrimary = dialect().onPrimary(sql);
-    return run(
-        () -> {},
-        false,
+    SqlDialect known = dialect();
+    OutboxTransactions.Work<List<T>> read =
         connection -> {
           List<T> all = new ArrayList<>();
-          if (locksReads) {
-            avoidLocks(connection);
-          }
-          try (PreparedStatement statement = connection.prepareStatement(onPrimary)) {
+          try (PreparedStatement statement = connection.prepareStatement(known.onPrimary(sql))) {
             statement.setFetchSize(0); // a cursor would not survive the commit
             execute(statement, sql, parameters);
             try (ResultSet rows = statement.getResultSet()) {
@@ -85,13 +81,27 @@ final class SqlStatements {
             }
           }
           return all;
-        });
+        };
+    return known.usesInnoDb()
+        ? run(() -> {}, true, connection -> inStartedTransaction(connection, read))
+        : run(() -> {}, false, read);
   }
 
-  /** Affects only the next transaction. */
-  private static void avoidLocks(Connection connection) throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute("set transaction isolation level repeatable read");
+  /** MySQL's drivers only turn auto-commit off, which ProxySQL does not take for a transaction. */
+  private <T> T inStartedTransaction(Connection connection, OutboxTransactions.Work<T> work)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      if (locksReads) {
+        statement.execute("set transaction isolation level repeatable read"); // only the next one
+      }
+      statement.execute("start transaction");
+      try {
+        return work.run(connection);
+      } finally {
+        if (!connection.isClosed()) {
+          statement.execute("rollback");
+        }
+      }
     }
   }
 

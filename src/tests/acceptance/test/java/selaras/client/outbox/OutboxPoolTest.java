@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,7 +54,7 @@ final class OutboxPoolTest {
   }
 
   @Test
-  void ownPool_leavesAReadOnlyServer_andFallsBackAtTheConnectionLimit() throws SQLException {
+  void ownPool_reconnectsAfterAnyFailure_andFallsBackAtTheConnectionLimit() throws SQLException {
     AtomicBoolean isAtLimit = new AtomicBoolean();
     try (HikariDataSource application = new HikariDataSource()) {
       application.setMaximumPoolSize(1);
@@ -72,12 +74,12 @@ final class OutboxPoolTest {
       SqlStatements sql = statementsOn(application);
       try {
         int first = session(sql);
-        failAsReadOnly(sql);
+        fail(sql);
         int second = session(sql);
         assertThat(second).isNotEqualTo(first);
 
         isAtLimit.set(true);
-        failAsReadOnly(sql);
+        fail(sql);
         assertThat(session(sql)).as("the application's session").isLessThan(first);
       } finally {
         sql.close();
@@ -85,16 +87,52 @@ final class OutboxPoolTest {
     }
   }
 
+  /** Vault takes away the old user's rights, but leaves its sessions open. */
+  @Test
+  void ownPool_followsARotatedUser() throws SQLException {
+    String url = "jdbc:h2:mem:rotated";
+    try (Connection admin = DriverManager.getConnection(url);
+        Statement rights = admin.createStatement();
+        HikariDataSource application = new HikariDataSource()) {
+      rights.execute("create table items (id int)");
+      rights.execute("create user stale password 'a'; create user fresh password 'b'");
+      rights.execute("grant select on items to stale; grant select on items to fresh");
+      application.setJdbcUrl(url);
+      application.setUsername("stale");
+      application.setPassword("a");
+      SqlStatements sql = statementsOn(application);
+      try {
+        String query = "select current_user, count(*) from items";
+        assertThat(sql.<String>query(query, row -> row.getString(1))).containsExactly("STALE");
+
+        application.setUsername("fresh");
+        application.setPassword("b");
+        rights.execute("revoke select on items from stale");
+        assertThatThrownBy(() -> sql.query(query, row -> 0)).hasMessageContaining("rights");
+        assertThat(sql.<String>query(query, row -> row.getString(1))).containsExactly("FRESH");
+      } finally {
+        sql.close();
+      }
+    }
+  }
+
+  /** At DEBUG, HikariCP lists the methods of a pool's class. Version 5 has no Credentials. */
+  @Test
+  void ownPool_namesNoClassThatHikari5Lacks() {
+    assertThat(HikariSibling.class.getDeclaredMethods())
+        .noneMatch(it -> it.toString().contains("Credentials"));
+  }
+
   private static int session(SqlStatements sql) throws SQLException {
     return sql.query("select session_id()", row -> row.getInt(1)).get(0);
   }
 
-  private static void failAsReadOnly(SqlStatements sql) {
+  private static void fail(SqlStatements sql) {
     SqlStatements.RowReader<Void> failing =
         row -> {
-          throw new SQLException("read-only", "25006");
+          throw new SQLException("unheard of");
         };
-    assertThatThrownBy(() -> sql.query("select 1", failing)).hasMessage("read-only");
+    assertThatThrownBy(() -> sql.query("select 1", failing)).hasMessage("unheard of");
   }
 
   @Test

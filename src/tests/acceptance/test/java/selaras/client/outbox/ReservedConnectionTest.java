@@ -55,18 +55,16 @@ final class ReservedConnectionTest {
   }
 
   @Test
-  void failedStatement_keepsTheConnection_unlessThatIsBroken() {
-    assertThatThrownBy(() -> reserved.use(it -> it.prepareStatement("invalid")))
-        .isInstanceOf(SQLException.class);
-    assertThat(borrowed()).isOne();
+  void connection_isGivenBack_whenItFailsASecondTime() throws SQLException {
+    OutboxTransactions.Work<?> failing = it -> it.prepareStatement("invalid");
+    try (Connection other = pool.getConnection()) { // prevents an exchange
+      assertThatThrownBy(() -> reserved.use(failing)).isInstanceOf(SQLException.class);
+      assertThat(reserved.<Connection>use(it -> it)).isNotSameAs(other);
+      assertThat(borrowed()).isEqualTo(2);
 
-    OutboxTransactions.Work<?> disconnected =
-        it -> {
-          it.unwrap(Connection.class).close();
-          return it.prepareStatement("select 1");
-        };
-    assertThatThrownBy(() -> reserved.use(disconnected)).isInstanceOf(SQLException.class);
-    assertThat(borrowed()).isZero();
+      assertThatThrownBy(() -> reserved.use(failing)).isInstanceOf(SQLException.class);
+      assertThat(borrowed()).isOne();
+    }
   }
 
   private int borrowed() {
