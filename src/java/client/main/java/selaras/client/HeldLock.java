@@ -159,7 +159,16 @@ public final class HeldLock implements AutoCloseable {
    */
   @Override
   public void close() {
-    ServiceCalls.awaitEnd(grant.release(), LONGEST_CLOSE);
+    close(LONGEST_CLOSE);
+  }
+
+  /**
+   * Releases the lock like {@link #close()}, but gives a slow node more time to confirm that.
+   *
+   * @param atMost how long this method blocks at most
+   */
+  public void close(Duration atMost) {
+    ServiceCalls.awaitEnd(grant.release(), atMost);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package selaras.client.temporary;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -60,6 +61,13 @@ public final class Temporary implements AutoCloseable {
   /** Closes several like {@link #close}, with one call for those of one client. */
   public static void closeAll(Collection<Temporary> all) {
     all.stream().collect(Collectors.groupingBy(it -> it.leases)).forEach(TemporaryLeases::close);
+  }
+
+  /** Closes several, and blocks for the given time at most for those of each client. */
+  public static void closeAll(Collection<Temporary> all, Duration atMost) {
+    all.stream()
+        .collect(Collectors.groupingBy(it -> it.leases))
+        .forEach((leases, some) -> leases.close(some, atMost));
   }
 
   @Override

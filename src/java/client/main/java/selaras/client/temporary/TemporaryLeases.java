@@ -131,7 +131,11 @@ public final class TemporaryLeases {
   }
 
   void close(List<Temporary> some) {
-    waits.awaitEnd().accept(delete(some.stream().map(Temporary::name).toList()), LONGEST_CLOSE);
+    close(some, LONGEST_CLOSE);
+  }
+
+  void close(List<Temporary> some, Duration atMost) {
+    waits.awaitEnd().accept(delete(some.stream().map(Temporary::name).toList()), atMost);
   }
 
   /** Deletes all temporaries. Does not block. */

@@ -106,13 +106,13 @@ final class ClientIdLock {
     }
   }
 
-  /** Releases the id, so that another connection can have it at once. */
+  /** Waits for the release like for any other call, since the id must be free afterwards. */
   void close() {
     HeldLock last;
     synchronized (this) {
       isClosed = true;
       last = lock;
     }
-    last.close();
+    last.close(client.messaging().timeout());
   }
 }

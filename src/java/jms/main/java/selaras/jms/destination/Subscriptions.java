@@ -256,7 +256,7 @@ public final class Subscriptions implements AutoCloseable {
           client.topic(topic.name()),
           check,
           () -> {
-            consumer.close();
+            end(List.of(consumer.lease()));
             leases.remove(consumer.lease());
             release.run();
           });
@@ -318,10 +318,7 @@ public final class Subscriptions implements AutoCloseable {
     return new jakarta.jms.IllegalStateException("the connection is closed");
   }
 
-  /**
-   * Ends the consumers, deletes the temporary destinations, and then releases the client id. Blocks
-   * for a few seconds at most.
-   */
+  /** Ends the consumers, deletes the temporary destinations, and then releases the client id. */
   @Override
   public void close() {
     setting.lock();
@@ -333,9 +330,14 @@ public final class Subscriptions implements AutoCloseable {
     List<Temporary> all = new ArrayList<>(leases);
     all.forEach(leases::remove);
     all.addAll(temporaries.removeAll());
-    Temporary.closeAll(all);
+    end(all);
     if (lock != null) {
       lock.close();
     }
+  }
+
+  /** Waits like for any other call, since a subscription must be free for the next consumer. */
+  private void end(List<Temporary> ending) {
+    Temporary.closeAll(ending, client.messaging().timeout());
   }
 }

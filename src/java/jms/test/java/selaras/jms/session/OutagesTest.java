@@ -98,6 +98,25 @@ final class OutagesTest extends InMemoryFixture {
             call -> assertThat(call.payload().text()).contains("\"closed\":true", "poll_id"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/unlock", "/temporaries/delete"})
+  void close_atASlowNode_waitsUntilItsClientIdAndSubscriptionAreFree(String slow) throws Exception {
+    open(Options.defaults().withTimeout(WAIT.multipliedBy(2)), "billing");
+    faulty.createSession().createDurableConsumer(NEWS, "export");
+    network.fail(slow, Fault.LATE_RESPONSE);
+    Future<Boolean> closed =
+        blocked(
+            () -> {
+              faulty.close();
+              return true;
+            });
+
+    assertThatThrownBy(() -> closed.get(3500, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+    network.repair();
+    assertThat(closed.get(WAIT_MS, TimeUnit.MILLISECONDS)).isTrue();
+  }
+
   /** Camel takes each reply of its shared queue like this. */
   @Test
   void consumersWithLongSelectors_doNotWaitForAcknowledgements_butTheirSessionDoes()
