@@ -154,7 +154,7 @@ public final class QueueTransaction {
       throws Exception {
     JobDelivery job = new JobDelivery(jobs, message);
     try {
-      job.run(() -> handler.handle(content.get(), job, this));
+      job.run(run::logInContext, () -> handler.handle(content.get(), job, this));
     } finally {
       end();
     }

@@ -80,6 +80,7 @@ final class QueueWorkers {
         jobs.interceptors()
             .around(
                 message,
+                run::logInContext,
                 () -> {
                   handler.handle((T) argument(message, type));
                   return null;
@@ -92,7 +93,7 @@ final class QueueWorkers {
     Objects.requireNonNull(handler, "handler");
     return (message, run) -> {
       JobDelivery job = new JobDelivery(jobs, message);
-      job.run(() -> handler.handle((T) argument(message, type), job));
+      job.run(run::logInContext, () -> handler.handle((T) argument(message, type), job));
     };
   }
 

@@ -13,6 +13,7 @@ import selaras.client.handler.DeliveryOutcome.Held;
 import selaras.client.handler.DeliveryOutcome.Rejected;
 import selaras.client.handler.DeliveryOutcome.Untried;
 import selaras.client.handler.RunningHandlers;
+import selaras.client.messaging.CurrentTrace;
 import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.MessageLease;
@@ -130,9 +131,10 @@ final class BeanDelivery implements Work {
             ofQueue -> {
               boolean isDead = isLast || (counts && deliveries >= ofQueue);
               String next = isDead ? "is a dead letter now" : "will be redelivered";
-              LOG.log(
-                  Level.WARNING,
-                  () -> "%s %s (%s): %s".formatted(message, next, message.describeDelivery(), why));
+              String line =
+                  "%s %s (%s): %s".formatted(message, next, message.describeDelivery(), why);
+              // this may be another thread, if the queue's settings had to be read first
+              CurrentTrace.run(message.trace(), () -> LOG.log(Level.WARNING, line));
             });
   }
 

@@ -202,7 +202,9 @@ public abstract class BeanMethod {
       Object payload = converted(message, content, json);
       JobDelivery job = new JobDelivery(calls, lease);
       JobContext context = new BeanJob(job, lease, shouldStop);
-      job.run(() -> ((JobListener<Object>) endpoint).onJob(payload, context));
+      job.run(
+          loggedAfterTheRollback -> {},
+          () -> ((JobListener<Object>) endpoint).onJob(payload, context));
     }
 
     @Override

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static selaras.connector.EndpointTest.fake;
 
 import com.google.gson.JsonPrimitive;
+import io.opentelemetry.api.trace.Span;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -18,9 +21,12 @@ import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
 import selaras.client.exceptions.JobFailedException;
 import selaras.client.lease.LossReason;
+import selaras.client.messaging.CurrentTrace;
 import selaras.client.messaging.MessageLease;
 import selaras.connector.retry.DeliveryRejectException;
 import selaras.connector.retry.DeliveryRetryLaterException;
+import selaras.testing.Eventually;
+import selaras.testing.Listening;
 
 /** Tests how a bean without a transaction settles its job. */
 class BeanDeliveryTest {
@@ -70,6 +76,26 @@ class BeanDeliveryTest {
         .isInstanceOf(JobFailedException.class)
         .hasMessageContaining("busy at 3");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(350));
+  }
+
+  @Test
+  void bean_fails_isLoggedInTheTraceOfItsJob() {
+    String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+    Map<String, String> sender = Map.of("traceparent", "00-" + trace + "-00f067aa0ba902b7-01");
+    List<String> logged = new CopyOnWriteArrayList<>();
+    var log =
+        new Listening(
+            BeanDelivery.class, line -> logged.add(Span.current().getSpanContext().getTraceId()));
+    try {
+      BeanMethod bean = throwing(n -> new IllegalArgumentException("no stock"));
+      assertThatThrownBy(() -> CurrentTrace.run(sender, () -> resultOf(bean)))
+          .isInstanceOf(JobFailedException.class);
+      Eventually.holds("a failure is logged", WAIT, () -> !logged.isEmpty());
+    } finally {
+      log.close();
+    }
+
+    assertThat(logged).containsOnly(trace);
   }
 
   private static BeanMethod throwing(IntFunction<RuntimeException> byDelivery) {

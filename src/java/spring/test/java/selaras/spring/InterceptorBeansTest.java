@@ -3,8 +3,10 @@ package selaras.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +20,8 @@ import selaras.client.InMemoryCluster;
 import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.queue.MessageInterceptor;
+import selaras.client.queue.RejectException;
+import selaras.testing.Listening;
 
 final class InterceptorBeansTest {
   static class Jobs {
@@ -25,6 +29,13 @@ final class InterceptorBeansTest {
     String describeMdc(String key) {
       MDC.put(key, "own");
       return new TreeMap<>(MDC.getCopyOfContextMap()).toString();
+    }
+  }
+
+  static class FailingJobs {
+    @QueueWorker(queue = "failing")
+    void reject(String reason) {
+      throw new RejectException(reason);
     }
   }
 
@@ -77,6 +88,30 @@ final class InterceptorBeansTest {
               MDC.clear();
               assertThat(mdcOfJob("second")).isEqualTo("{second=own}");
             });
+  }
+
+  @Test
+  void failure_isLoggedWithTheMdcOfItsJob() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    var log = new Listening("selaras.client", line -> lines.add(MDC.get("request") + ": " + line));
+    try {
+      application
+          .withBean(FailingJobs.class)
+          .withPropertyValues("selaras.context.mdc-keys=request")
+          .run(
+              context -> {
+                MDC.put("request", "r-17");
+                selaras.submit("failing", "no stock").await(Duration.ofMinutes(1));
+              });
+    } finally {
+      log.close();
+    }
+
+    assertThat(lines)
+        .filteredOn(it -> it.contains("no stock"))
+        .singleElement()
+        .asString()
+        .startsWith("r-17");
   }
 
   @Test

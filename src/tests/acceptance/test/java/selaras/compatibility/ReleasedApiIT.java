@@ -34,8 +34,9 @@ final class ReleasedApiIT {
           String.join(
               "|",
               "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|outage|reentrant|selector|xa)\\..*",
+              "selaras\\.client\\.job\\.(Interceptors|JobDelivery)",
               "selaras\\.client\\.lease\\.(?!LossReason$).*",
-              "selaras\\.connector\\.(client|gson|health|link|payara|provider|recovery|selector)\\..*",
+              "selaras\\.connector\\.(client|config|gson|health|link|payara|provider|recovery|selector)\\..*",
               "selaras\\.jms\\.(context|destination|message|session|transaction)\\..*"));
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package selaras.client.job;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import selaras.client.messaging.MessageLease;
 import selaras.client.queue.MessageInterceptor;
 
@@ -14,16 +15,22 @@ final class InterceptedDelivery implements MessageInterceptor.Delivery {
   private final MessageLease message;
   private final MessageInterceptor interceptor;
   private final Callable<?> inner;
+  private final Consumer<Throwable> onFailure;
   private final Thread thread = Thread.currentThread();
   private boolean mayProceed = true;
 
   /** Returns or throws what the inner call did. */
   private Callable<?> outcome = this::skipped;
 
-  InterceptedDelivery(MessageLease message, MessageInterceptor interceptor, Callable<?> inner) {
+  InterceptedDelivery(
+      MessageLease message,
+      MessageInterceptor interceptor,
+      Callable<?> inner,
+      Consumer<Throwable> onFailure) {
     this.message = message;
     this.interceptor = interceptor;
     this.inner = inner;
+    this.onFailure = onFailure;
   }
 
   Object run() throws Exception {
@@ -54,6 +61,7 @@ final class InterceptedDelivery implements MessageInterceptor.Delivery {
           () -> {
             throw e;
           };
+      onFailure.accept(e);
       throw e;
     }
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageOptions;
@@ -51,12 +52,17 @@ public final class Interceptors {
     return options.withProperties(TypedProperties.copyOf(context));
   }
 
-  /** Runs a handler inside the interceptors, and returns its result. */
-  public Object around(MessageLease message, Callable<?> handler) throws Exception {
+  /**
+   * Runs a handler inside the interceptors, and returns its result.
+   *
+   * @param onFailure gets an exception each time that it is about to reach an interceptor
+   */
+  public Object around(MessageLease message, Consumer<Throwable> onFailure, Callable<?> handler)
+      throws Exception {
     List<MessageInterceptor> all = all();
     Callable<?> chain = handler;
     for (int i = all.size() - 1; i >= 0; i--) {
-      chain = new InterceptedDelivery(message, all.get(i), chain)::run;
+      chain = new InterceptedDelivery(message, all.get(i), chain, onFailure)::run;
     }
     return chain.call();
   }

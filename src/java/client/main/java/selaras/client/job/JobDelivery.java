@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import selaras.client.http.Answer;
 import selaras.client.job.PartRecord.JoinName;
 import selaras.client.json.PlainJson;
@@ -43,11 +44,15 @@ public final class JobDelivery implements RunningJob {
     this.checkpoint = message.checkpoint();
   }
 
-  /** Runs the handler, stores the parts that it has added, and gives the message its result. */
-  public void run(Callable<?> handler) throws Exception {
+  /**
+   * Runs the handler, stores the parts that it has added, and gives the message its result.
+   *
+   * @param onFailure see {@link Interceptors#around}
+   */
+  public void run(Consumer<Throwable> onFailure, Callable<?> handler) throws Exception {
     Object result;
     try {
-      result = calls.interceptors().around(message, handler);
+      result = calls.interceptors().around(message, onFailure, handler);
       hasEnded = true;
       joins.values().forEach(JoinParts::finish);
     } catch (Exception | Error e) {

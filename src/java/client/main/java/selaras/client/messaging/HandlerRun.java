@@ -12,6 +12,7 @@ import selaras.client.handler.DeliveryOutcome.Excused;
 import selaras.client.handler.DeliveryOutcome.Failed;
 import selaras.client.handler.DeliveryOutcome.Held;
 import selaras.client.handler.DeliveryOutcome.Untried;
+import selaras.client.handler.FailureText;
 import selaras.client.handler.HandlerSignal;
 import selaras.client.handler.RunningHandlers;
 import selaras.client.handler.StopReason;
@@ -33,6 +34,7 @@ public final class HandlerRun {
   private final InterruptGuard guard = new InterruptGuard();
   private final HandlerSignal signal;
   private final Optional<Future<?>> timer;
+  private Throwable logged;
 
   private HandlerRun(
       MessageLease message, boolean isListener, Optional<Consumer<StopReason>> stop) {
@@ -162,11 +164,35 @@ public final class HandlerRun {
   /** Ends the run of a handler that has thrown, or returned if null, and logs a failure. */
   public DeliveryOutcome endAndLog(Throwable thrown, Logger log) {
     DeliveryOutcome outcome = end(thrown == null ? new Done() : DeliveryOutcome.of(thrown));
+    log(outcome, thrown, log);
+    return outcome;
+  }
+
+  /**
+   * Logs an exception while the interceptors around it still provide their context, such as a
+   * request ID. It is not logged again, even if they wrap it.
+   */
+  public void logInContext(Throwable thrown) {
+    if (message.settled().isDone()) {
+      return;
+    }
+    boolean isInterrupted = Thread.interrupted(); // some appenders would drop the line
+    try {
+      log(decide(DeliveryOutcome.of(thrown)), thrown, Worker.LOG);
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void log(DeliveryOutcome outcome, Throwable thrown, Logger log) {
     boolean isExpected = outcome instanceof Done || outcome instanceof Held || wasStopped(true);
-    if (!isExpected || timeLimitError().isPresent()) {
+    boolean isLogged = logged != null && FailureText.causesOf(thrown).anyMatch(it -> it == logged);
+    if (!isLogged && (!isExpected || timeLimitError().isPresent())) {
+      logged = thrown;
       String what = message + " failed (" + message.describeDelivery() + "): ";
       log.log(Level.WARNING, what + outcome.cause().error(), thrown);
     }
-    return outcome;
   }
 }

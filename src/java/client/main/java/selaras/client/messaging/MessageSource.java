@@ -417,7 +417,7 @@ public final class MessageSource {
     return definition()
         .handle(
             (answer, failure) ->
-                failure == null && answer.isSuccess()
+                failure == null && answer.isSuccess() && answer.body().has("max_deliveries")
                     ? (int) answer.number("max_deliveries")
                     : Integer.MAX_VALUE);
   }

@@ -17,7 +17,7 @@ import selaras.client.receive.CreditRide;
  * Safe for use by many threads.
  */
 public final class Worker implements Recipient {
-  private static final Logger LOG = System.getLogger("selaras.client");
+  static final Logger LOG = System.getLogger("selaras.client");
 
   /** How long a node waits for a message. Most of a usual lease is left after this time. */
   private static final Duration POLL_WAIT = Duration.ofSeconds(5);

@@ -154,6 +154,16 @@ final class SessionParts {
       pauseAfter(e);
       return;
     }
+    CurrentTrace.run(message.trace(), () -> run(delivery, from, listener, running, isAutomatic));
+  }
+
+  private void run(
+      Delivery delivery,
+      Destination from,
+      MessageListener listener,
+      RunningHandlers running,
+      boolean isAutomatic) {
+    MessageLease message = delivery.message();
     HandlerRun run = HandlerRun.ofListener(message, running);
     Throwable failure = call(listener, message, from);
     DeliveryOutcome outcome = run.endAndLog(failure, LOG);
@@ -171,7 +181,7 @@ final class SessionParts {
   /** Returns what the listener has thrown, or null. */
   private Throwable call(MessageListener listener, MessageLease message, Destination from) {
     try {
-      CurrentTrace.run(message.trace(), () -> listener.onMessage(decode(message, from)));
+      listener.onMessage(decode(message, from));
       return null;
     } catch (Throwable e) {
       return e;

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import selaras.client.MessageHandler;
@@ -17,6 +18,7 @@ import selaras.client.job.JobOptions;
 import selaras.client.queue.MessageInterceptor;
 import selaras.client.queue.RejectException;
 import selaras.testing.Eventually;
+import selaras.testing.Listening;
 
 /** Tests of interceptors. */
 interface ContextCases extends ContractCluster {
@@ -137,6 +139,35 @@ interface ContextCases extends ContractCluster {
       JobHandle job = one().submit(queue, error, JobOptions.id(error));
       assertThat(job.await(WAIT).error().orElseThrow()).contains(error);
     }
+  }
+
+  @Test
+  default void failure_isLoggedOnce_inTheContextOfItsJob() {
+    ThreadLocal<Object> tenant = tenant("acme");
+    two()
+        .addInterceptor(
+            new Around(
+                delivery -> {
+                  throw new RejectException("wrapped", catchThrowable(delivery::proceed));
+                }));
+    String queue = name("logged");
+    List<Object> logged = new CopyOnWriteArrayList<>();
+    var log =
+        new Listening(
+            "selaras.client",
+            line -> {
+              if (line.contains(queue) && line.contains("failed (")) {
+                logged.add(tenant.get());
+              }
+            });
+    try {
+      two().work(queue, 1, Integer.class, (divisor, job) -> 1 / divisor);
+      assertThat(one().submit(queue, 0).await(WAIT).error().orElseThrow()).contains("wrapped");
+    } finally {
+      log.close();
+    }
+
+    assertThat(logged).containsExactly("acme");
   }
 
   @Test
