@@ -18,6 +18,9 @@ public final class TrimServer {
   /** Payara's CDI connector needs this one annotation of Faces. */
   private static final String FLOW_SCOPED = "jakarta/faces/flow/FlowScoped.class";
 
+  /** Payara's licence, the CDDL, requires a notice in each modification. */
+  private static final String NOTICE = "Selaras, see licenses/README.txt in its release";
+
   private TrimServer() {}
 
   /** Takes a copy of the launcher, its new class path, and all modules. */
@@ -51,6 +54,7 @@ public final class TrimServer {
       if (manifest.getMainAttributes().remove(Attributes.Name.CLASS_PATH) == null) {
         return;
       }
+      manifest.getMainAttributes().putValue("Modified-By", NOTICE);
       if (classPath != null) {
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
       }

@@ -63,4 +63,5 @@ mkdir "$release/server/redis" && cp target/run/redis-server-*64 "$release/server
 cp target/selaras-cli.jar "$release/bin/"
 cp payara/release/redis-license.txt "$release/licenses/redis.txt"
 cp payara/release/licenses.txt "$release/licenses/README.txt"
-"$JAVA" payara/release/Licenses.java "$release/licenses" $payara "$release/server/libraries"
+cp payara/release/TrimServer.java "$release/licenses/"
+"$JAVA" payara/release/Licenses.java "$release/licenses" $payara "$release/server"
