@@ -75,6 +75,7 @@
     <!-- versions that several modules need; all others stand where they are used -->
     <payara.version>7.2026.11</payara.version>
     <embedded-redis.version>0.9.1</embedded-redis.version>
+    <junit.version>6.1.3</junit.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <surefire.version>3.6.1</surefire.version>
     <!-- 1.28 is the last that runs on JDK 17, where it can read neither "case ... when" nor record patterns; see the
@@ -523,6 +524,7 @@
         <module>tests/linters</module>
         <module>tests/test-server</module>
         <module>tests/acceptance</module>
+        <module>tests/container</module>
       </modules>
       <properties>
         <!-- the profiles quick and release build it -->

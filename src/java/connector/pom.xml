@@ -195,7 +195,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>selaras.connector.recovery:selaras.connector.payara:selaras.connector.jms:selaras.connector.health</excludePackageNames>
+          <excludePackageNames>selaras.connector.config:selaras.connector.recovery:selaras.connector.payara:selaras.connector.jms:selaras.connector.health</excludePackageNames>
         </configuration>
       </plugin>
       <plugin>

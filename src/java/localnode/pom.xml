@@ -59,6 +59,27 @@
       <type>war</type>
       <scope>provided</scope>
     </dependency>
+    <!-- the jar contains the adapter -->
+    <dependency>
+      <groupId>selaras</groupId>
+      <artifactId>selaras-connector</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- users bring their own JUnit, 5 or 6 -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <version>${junit.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -83,6 +104,7 @@
                   <directory>${finished}</directory>
                   <includes>
                     <include>selaras.war</include>
+                    <include>selaras.rar</include>
                   </includes>
                 </resource>
                 <resource>

@@ -13,10 +13,6 @@
   <name>Selaras test helpers</name>
   <description>What the project's own tests share: real nodes and Redis, a browser, relays and clocks</description>
 
-  <properties>
-    <junit.version>6.1.3</junit.version>
-  </properties>
-
   <dependencies>
     <!-- each module brings its own form of the client, with or without relocated libraries -->
     <dependency>

@@ -60,8 +60,10 @@ final class ManualTest {
 
   private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.(?!conf`)[a-z_][a-z0-9_]*)+)`");
   private static final Pattern KEY_AND_DEFAULT = Pattern.compile(KEY + "\\s\\(([\\d,]+)\\)");
+
+  /** The name of a test class, but not an annotation or its import. */
   private static final Pattern TEST =
-      Pattern.compile("\\b([A-Z][a-z][A-Za-z]*(?:Test|IT|Benchmark))\\b");
+      Pattern.compile("(?<!@|annotation\\.)\\b([A-Z][a-z][A-Za-z]*(?:Test|IT|Benchmark))\\b");
 
   @BeforeAll
   static void readDefaults() throws IOException {

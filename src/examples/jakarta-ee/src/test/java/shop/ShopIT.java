@@ -21,14 +21,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import selaras.client.Selaras;
 import selaras.localnode.LocalNode;
+import selaras.localnode.WithSelaras;
 
 /** Runs the shop and the mail service against a real node, and uses them as a customer does. */
+@WithSelaras
 class ShopIT {
   static LocalNode node;
 
   @BeforeAll
-  static void start() throws Exception {
-    node = LocalNode.start();
+  static void start(LocalNode shared) throws Exception {
+    node = shared;
     try (ServerSocket free = new ServerSocket(0)) {
       RestAssured.port = free.getLocalPort();
     }
@@ -41,7 +43,6 @@ class ShopIT {
   @AfterAll
   static void stop() throws Exception {
     script("down");
-    node.close();
   }
 
   @Test

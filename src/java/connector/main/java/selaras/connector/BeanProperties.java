@@ -6,6 +6,7 @@ import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.io.Serializable;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -66,8 +67,12 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
 
   /** Returns the nodes of the bean, or else those of its pool or of the adapter. */
   String nodesOrDefault() {
-    return ownOrDefault(nodes, ManagedFactory::getNodes, QueueResourceAdapter::getNodes)
+    return ownOrDefault(nodes, ManagedFactory::getNodes, QueueResourceAdapter::nodesOrDefault)
         .orElse(null);
+  }
+
+  private String nodesOrEmpty() {
+    return Objects.requireNonNullElse(nodesOrDefault(), "");
   }
 
   /** Returns the token that is set on the bean itself, or null. */
@@ -76,12 +81,12 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
   }
 
   Optional<String> tokenOrDefault() {
-    return ownOrDefault(ownToken(), ManagedFactory::ownToken, QueueResourceAdapter::getToken);
+    return ownOrDefault(ownToken(), ManagedFactory::ownToken, it -> it.tokenFor(nodesOrEmpty()));
   }
 
   Optional<String> authorityOrDefault() {
     return ownOrDefault(
-        authority, ManagedFactory::getAuthority, QueueResourceAdapter::getAuthority);
+        authority, ManagedFactory::getAuthority, it -> it.authorityFor(nodesOrEmpty()));
   }
 
   private Optional<String> ownOrDefault(

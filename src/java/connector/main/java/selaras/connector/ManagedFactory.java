@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Function;
 import javax.security.auth.Subject;
 import selaras.client.Selaras;
 import selaras.client.xa.Branch;
@@ -160,7 +159,11 @@ public abstract class ManagedFactory
   }
 
   private List<URI> addresses() throws ResourceException {
-    return Property.addresses("nodes", orDefault(nodes, adapter().getNodes()));
+    return Property.addresses("nodes", nodesOrDefault());
+  }
+
+  private String nodesOrDefault() throws ResourceException {
+    return nodes == null || nodes.isBlank() ? adapter().nodesOrDefault() : nodes;
   }
 
   /** Returns the token that is set on the pool itself, or null. */
@@ -169,11 +172,11 @@ public abstract class ManagedFactory
   }
 
   private Optional<String> tokenOrDefault() throws ResourceException {
-    return optional("token", ownToken(), QueueResourceAdapter::getToken);
+    return optional("token", ownToken(), adapter().tokenFor(nodesOrDefault()));
   }
 
   private Optional<String> authorityOrDefault() throws ResourceException {
-    return optional("authority", authority, QueueResourceAdapter::getAuthority);
+    return optional("authority", authority, adapter().authorityFor(nodesOrDefault()));
   }
 
   /**
@@ -193,14 +196,9 @@ public abstract class ManagedFactory
     return ((QueueResourceAdapter) resourceAdapter).caller();
   }
 
-  private static String orDefault(String own, String ofAdapter) {
-    return own == null || own.isBlank() ? ofAdapter : own;
-  }
-
-  private Optional<String> optional(
-      String name, String own, Function<QueueResourceAdapter, String> ofAdapter)
+  private static Optional<String> optional(String name, String own, String ofAdapter)
       throws ResourceException {
-    String value = orDefault(own, ofAdapter.apply(adapter()));
+    String value = own == null || own.isBlank() ? ofAdapter : own;
     return value == null || value.isBlank()
         ? Optional.empty()
         : Optional.of(Property.text(name, value));

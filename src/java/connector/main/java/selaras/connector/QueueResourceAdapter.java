@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import javax.transaction.xa.XAResource;
 import selaras.client.xa.TransactedCalls;
+import selaras.connector.config.ServerConfig;
 import selaras.connector.payara.PayaraLifecycle;
 import selaras.connector.payara.PayaraMessaging;
 import selaras.connector.recovery.PayaraRecovery;
@@ -36,12 +37,6 @@ import selaras.connector.recovery.PayaraRecovery;
     eisType = "Selaras",
     transactionSupport = TransactionSupportLevel.XATransaction)
 public final class QueueResourceAdapter implements ResourceAdapter, Serializable {
-  /** The nodes of the variable that also configures the client of an application, or local ones. */
-  private static final String DEFAULT_NODES =
-      System.getenv()
-          .getOrDefault(
-              "SELARAS_NODES", "http://127.0.0.1:8001,http://127.0.0.1:8002,http://127.0.0.1:8003");
-
   /** How often the start looks for beans of an instance that it replaces: for a minute. */
   private static final int RESTART_ATTEMPTS = 600;
 
@@ -50,8 +45,8 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
   @ConfigProperty(
       description =
           "Addresses of the HTTP API, for beans and pools without their own; by default those of"
-              + " the environment variable SELARAS_NODES")
-  private String nodes = DEFAULT_NODES;
+              + " selaras.nodes in the server's MicroProfile Config")
+  private String nodes;
 
   @ConfigProperty(description = "Bearer token for nodes that require one", confidential = true)
   private String token;
@@ -63,6 +58,7 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
       description = "Classes that an ObjectMessage may contain besides the application's own")
   private String allowedClasses;
 
+  private transient ServerConfig config;
   private transient BootstrapContext context;
   private transient ClusterConnections connections;
   private transient ThreadTransaction caller;
@@ -115,8 +111,34 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
     allowedClasses = value;
   }
 
+  String nodesOrDefault() {
+    return isSet(nodes) ? nodes : config().nodes();
+  }
+
+  /** Returns the token for a bean or a pool that uses these nodes, or null. */
+  String tokenFor(String addresses) {
+    return isSet(token) ? token : config().tokenFor(addresses).orElse(null);
+  }
+
+  /** See {@link #tokenFor}. */
+  String authorityFor(String addresses) {
+    return isSet(authority) ? authority : config().authorityFor(addresses).orElse(null);
+  }
+
+  private static boolean isSet(String property) {
+    return property != null && !property.isBlank();
+  }
+
+  private synchronized ServerConfig config() {
+    if (config == null) {
+      config = ServerConfig.read();
+    }
+    return config;
+  }
+
   @Override
   public void start(BootstrapContext bootstrap) {
+    config(); // on an application's thread, a server might return that application's values
     context = bootstrap;
     beans = new ConcurrentHashMap<>();
     connections = new ClusterConnections();

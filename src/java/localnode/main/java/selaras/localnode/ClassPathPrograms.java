@@ -66,13 +66,13 @@ record ClassPathPrograms(Path java, Map<String, String> settings) implements Nod
     return new ProcessBuilder(command);
   }
 
-  private static void copy(URL from, Path to) throws IOException {
+  static void copy(URL from, Path to) throws IOException {
     try (InputStream content = from.openStream()) {
       Files.copy(content, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
-  private static URL found(String name) {
+  static URL found(String name) {
     URL resource = ClassPathPrograms.class.getClassLoader().getResource(name);
     if (resource == null) {
       throw new IllegalStateException(

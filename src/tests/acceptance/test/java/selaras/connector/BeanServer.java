@@ -53,8 +53,7 @@ final class BeanServer implements AutoCloseable {
   private int orders;
 
   /**
-   * @param deployed the archives to deploy before the sample application, without the adapter if
-   *     the environment has a token
+   * @param deployed the archives to deploy before the sample application, including the adapter
    */
   BeanServer(int port, Map<String, String> environment, String... deployed) throws IOException {
     this.port = port;
@@ -131,9 +130,6 @@ final class BeanServer implements AutoCloseable {
     line.add("-Djava.io.tmpdir=" + HOME.resolve("tmp"));
     line.addAll(List.of(BeanServerMain.class.getName(), "" + application()));
     line.addAll(List.of("--port", "" + port));
-    if (environment.containsKey("SELARAS_TOKEN")) {
-      line.addAll(AdapterLogin.arguments(HOME));
-    }
     others.forEach(other -> line.addAll(List.of("--deploy", "" + Path.of(other).toAbsolutePath())));
     line.addAll(List.of("--deploy", "" + application()));
     ProcessBuilder builder = new ProcessBuilder(ServerProcess.command(HOME, "" + MAIN_JAR, line));

@@ -92,8 +92,7 @@ final class ManualBeansIT {
         TRANSACTIONS.code("# before-boot").lines().filter(it -> it.startsWith("create-connector"));
     String adapter = "deploy " + Path.of("target", "selaras.rar").toAbsolutePath();
     return Files.write(
-        home.resolve("after-boot"),
-        Stream.concat(Stream.of(AdapterLogin.command(), adapter), pool).toList());
+        home.resolve("after-boot"), Stream.concat(Stream.of(adapter), pool).toList());
   }
 
   private static Path application(Path home) throws IOException {

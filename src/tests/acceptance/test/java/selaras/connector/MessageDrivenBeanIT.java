@@ -3,7 +3,6 @@ package selaras.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import selaras.connector.Overseer.Report;
-import selaras.connector.desk.Edges;
-import selaras.connector.desk.Mapped;
-import selaras.connector.desk.Timed;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Ports;
@@ -71,9 +65,8 @@ class MessageDrivenBeanIT {
                 ONE_BY_ONE,
                 "OVERSEER",
                 overseer.address()),
-            BeanServer.pack("desk.war", DeskApplication.classes()),
-            BeanServer.pack("edges.war", Edges.class, Edges.Ending.class, Edges.Apart.class),
-            BeanServer.pack("old.war", Mapped.class, Timed.class));
+            "target/selaras.rar",
+            BeanServer.pack("desk.war", DeskApplication.classes()));
   }
 
   @BeforeEach
@@ -96,61 +89,8 @@ class MessageDrivenBeanIT {
   }
 
   @Test
-  void applicationOfJms_withoutAnyConfiguration_works() {
+  void applicationOfJms_onASecuredCluster_works() {
     new DeskApplication(cluster.api()).carriesOutAllCommands();
-    new DeskApplication(cluster.api()).sendsOutsideOfTransactions();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "failed, 1 outside;1 refused;2 outside;2 inside",
-    "ending, 2 before;2 after",
-    "suspended, 1 new;1 none;2 new;2 none;2 before;2 after",
-    "unshareable, 2"
-  })
-  void applicationOfJms_sendsAtTheEdgesOfATransaction_onlyItsOwnPartIsRolledBack(
-      String command, String answers) {
-    List<String> expected = Stream.of(answers.split(";")).map(it -> command + " " + it).toList();
-    cluster.api().post(1, "/queue/produce/edges", "{\"message\":\"%s\"}".formatted(command)).ok();
-
-    List<String> got = new ArrayList<>();
-    Eventually.holds(
-        () -> "the answers are " + expected + ", and not " + got,
-        BOUND,
-        () -> {
-          got.addAll(Questions.take(cluster.api(), Edges.ANSWERS));
-          return got.containsAll(expected);
-        });
-    assertThat(got).containsExactlyInAnyOrderElementsOf(expected);
-  }
-
-  @Test
-  void beanOfGlassFish_namesItsQueueInMappedName_getsItsMessages() {
-    cluster.api().post(1, "/queue/produce/old.jms.mapped", "{\"message\":\"hello\"}").ok();
-
-    Eventually.holds(
-        "the message is sent on",
-        BOUND,
-        () -> Questions.take(cluster.api(), "desk-mapped").equals(List.of("hello")));
-  }
-
-  @Test
-  void bean_withAPaceAndASchedule_hasDeclaredThem_andCanHoldItsQueue() {
-    assertThat(cluster.api().get(1, "/queue/timed").ok().number("rate")).isEqualTo(7);
-    cluster.api().post(1, "/schedule/run/timed", "").ok();
-    Eventually.holds(
-        "the queue is held, and has the message back",
-        BOUND,
-        () ->
-            cluster.api().get(1, "/queue/stats/timed").json().containsKey("held_ms")
-                && stat("timed", "depth") == 1);
-    assertThat(cluster.api().get(1, "/queue/peek/timed").text()).contains("\"deliveries\":0");
-    cluster.api().post(1, "/queue/resume/timed", "").ok();
-
-    Eventually.holds(
-        "the message is sent on",
-        BOUND,
-        () -> Questions.take(cluster.api(), "desk-timed").equals(List.of("tick")));
   }
 
   @Test

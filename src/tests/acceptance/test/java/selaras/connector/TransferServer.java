@@ -1,7 +1,6 @@
 package selaras.connector;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,6 +14,10 @@ final class TransferServer {
           + " --restype javax.sql.XADataSource"
           + " --property url=jdbc\\\\:h2\\\\:/var/lib/shop/data:user=sa:password=secret shop";
 
+  /** Gives the adapter its credentials as its own properties. */
+  private static final String LOGIN =
+      "create-resource-adapter-config --property token=${ENV=BANK_TOKEN}:authority=${ENV=BANK_CA} selaras";
+
   private TransferServer() {}
 
   /**
@@ -26,9 +29,15 @@ final class TransferServer {
   static RecipeServer start(String nodes, Class<?>... beans) throws IOException {
     List<Class<?>> classes =
         Stream.concat(Stream.of(Transfers.class, Transfers.Root.class), Stream.of(beans)).toList();
+    var credentials = TestCluster.shared().credentials();
     Map<String, String> environment =
-        new HashMap<>(TestCluster.shared().credentials().environment());
-    environment.put("SELARAS_NODES", nodes);
+        Map.of(
+            "SELARAS_NODES",
+            nodes,
+            "BANK_TOKEN",
+            credentials.token(),
+            "BANK_CA",
+            "" + credentials.authority());
     return new RecipeServer(
         environment,
         new RecipeServer.Application(
@@ -38,7 +47,7 @@ final class TransferServer {
   private static String adjust(String commands) {
     return commands
         .replaceFirst("create-jdbc-connection-pool .*", POOL)
-        .replace("\ndeploy ", "\n" + AdapterLogin.command() + "\ndeploy ")
+        .replace("\ndeploy ", "\n" + LOGIN + "\ndeploy ")
         .replace("queue/shop", "queue/bank")
         .replace("jdbc/shop", "jdbc/bank");
   }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
-import selaras.connector.AdapterLogin;
 import selaras.testing.Credentials;
 import selaras.testing.Directories;
 import selaras.testing.Eventually;
@@ -31,7 +30,7 @@ final class BeanWorker extends WorkerProgram {
     Path home = Directories.fresh(queue + "-server").toAbsolutePath();
     List<String> line = new ArrayList<>(List.of("-Djava.io.tmpdir=" + home, ServerProcess.MAIN));
     line.addAll(List.of("--port", "" + port));
-    line.addAll(AdapterLogin.arguments(home));
+    line.addAll(List.of("--deploy", "" + Path.of("target", "selaras.rar").toAbsolutePath()));
     line.addAll(List.of("--deploy", "" + pack(home.resolve("contract.war"))));
     return new ProcessBuilder(ServerProcess.command(home, "", line));
   }

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
 
-/** Tests a client that the application produces. {@code InjectedClientIT} has real transactions. */
+/**
+ * Tests a client that the application produces. {@code InjectedClientCases} has real transactions.
+ */
 public final class JakartaTransactionsTest {
   private static final List<Synchronization> REGISTERED = new CopyOnWriteArrayList<>();
   private static final AtomicBoolean IS_DISPOSED = new AtomicBoolean();

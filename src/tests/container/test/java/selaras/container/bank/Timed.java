@@ -1,4 +1,4 @@
-package selaras.connector.desk;
+package selaras.container.bank;
 
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
@@ -28,7 +28,7 @@ public class Timed implements MessageListener {
 
   @Override
   public void onMessage(Message message) {
-    jms.createProducer().send(jms.createQueue("desk-timed"), message);
+    jms.createProducer().send(jms.createQueue("ticks"), message);
     if (!HAS_HELD.getAndSet(true)) {
       throw DeliveryHoldException.ofQueue(Duration.ofHours(1));
     }

@@ -1,4 +1,4 @@
-package selaras.client.cdi.sample;
+package selaras.container.bank;
 
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
@@ -9,11 +9,22 @@ import selaras.client.cdi.OnOneNode;
 @Singleton
 public class Report {
   private final AtomicInteger sent = new AtomicInteger();
+  private final AtomicInteger timeouts = new AtomicInteger();
 
   @OnOneNode(atLeast = "PT1H")
   @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
   public void send() {
     sent.incrementAndGet();
+  }
+
+  @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+  public void count() {
+    timeouts.incrementAndGet();
+  }
+
+  /** Returns how often the job has been due. */
+  public int timeouts() {
+    return timeouts.get();
   }
 
   public int sent() {

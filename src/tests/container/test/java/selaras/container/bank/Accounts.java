@@ -1,7 +1,9 @@
-package selaras.client.cdi.sample;
+package selaras.container.bank;
 
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
@@ -23,12 +25,18 @@ public class Accounts {
 
   @Inject private Selaras selaras;
 
-  @Transactional
-  public void create() throws SQLException {
+  void createTable(@Observes Startup event) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("create table account (id varchar(20) primary key, balance int)");
-      statement.execute("insert into account values ('joint', 0)");
+    }
+  }
+
+  @Transactional
+  public void open(String account) throws SQLException {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("insert into account values ('" + account + "', 0)");
     }
   }
 

@@ -1,4 +1,4 @@
-package selaras.connector.desk;
+package selaras.container.bank;
 
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
@@ -18,6 +18,6 @@ public class Mapped implements MessageListener {
 
   @Override
   public void onMessage(Message message) {
-    jms.createProducer().send(jms.createQueue("desk-mapped"), message);
+    jms.createProducer().send(jms.createQueue("forwarded"), message);
   }
 }

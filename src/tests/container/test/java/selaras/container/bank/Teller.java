@@ -1,4 +1,4 @@
-package selaras.client.cdi.sample;
+package selaras.container.bank;
 
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;

@@ -1,0 +1,83 @@
+package selaras.connector.config;
+
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * The cluster that the server's configuration names, with the same keys as for the injected client.
+ * It applies where the adapter has no properties of its own. Thread-safe.
+ */
+public final class ServerConfig {
+  private static final System.Logger LOG = System.getLogger(ServerConfig.class.getName());
+  private static final String LOCAL_NODES =
+      "http://127.0.0.1:8001,http://127.0.0.1:8002,http://127.0.0.1:8003";
+
+  private final Optional<String> nodes;
+  private final Optional<String> token;
+  private final Optional<String> authority;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  public ServerConfig(Function<String, Optional<String>> values) {
+    nodes = values.apply("selaras.nodes");
+    token = values.apply("selaras.token");
+    authority = values.apply("selaras.authority");
+  }
+
+  /** Reads MicroProfile Config, or without it, system properties and environment variables. */
+  public static ServerConfig read() {
+    return new ServerConfig(key -> fromMicroProfile(key).or(() -> fromProcess(key)));
+  }
+
+  private static Optional<String> fromMicroProfile(String key) {
+    try {
+      return ConfigProvider.getConfig(ServerConfig.class.getClassLoader())
+          .getOptionalValue(key, String.class);
+    } catch (LinkageError | RuntimeException e) {
+      LOG.log(Level.DEBUG, "the server offers no MicroProfile Config to the adapter", e);
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> fromProcess(String key) {
+    String variable = key.replace('.', '_').toUpperCase(Locale.ROOT);
+    return Optional.ofNullable(System.getProperty(key, System.getenv(variable)))
+        .filter(value -> !value.isBlank());
+  }
+
+  /** Returns the configured nodes, or else local ones, of which the first call warns. */
+  public String nodes() {
+    if (nodes.isEmpty() && !hasWarned.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          "The Selaras resource adapter has no node addresses, and uses "
+              + LOCAL_NODES
+              + ". Set the system property selaras.nodes or the environment variable"
+              + " SELARAS_NODES. The adapter does not read an application's own configuration.");
+    }
+    return nodes.orElse(LOCAL_NODES);
+  }
+
+  public Optional<String> tokenFor(String addresses) {
+    return token.filter(any -> isMeantFor(addresses));
+  }
+
+  public Optional<String> authorityFor(String addresses) {
+    return authority.filter(any -> isMeantFor(addresses));
+  }
+
+  /** A bean or a pool may name another cluster, which must not see this one's token. */
+  private boolean isMeantFor(String addresses) {
+    return nodes.isEmpty() || !Collections.disjoint(split(nodes.get()), split(addresses));
+  }
+
+  private static List<String> split(String addresses) {
+    return Arrays.stream(addresses.split(",")).map(String::strip).toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** What the adapter reads from the configuration of its server. It is internal. */
+package selaras.connector.config;

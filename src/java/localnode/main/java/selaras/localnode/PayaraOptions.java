@@ -1,0 +1,43 @@
+package selaras.localnode;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The arguments for a Payara Micro that tests an application, and the files that they name. */
+final class PayaraOptions {
+  private static final String ON_LOOPBACK =
+      "set configs.config.server-config.network-config.network-listeners.network-listener"
+          + ".http-listener.address=127.0.0.1";
+
+  private PayaraOptions() {}
+
+  static String forNode(String address) {
+    try {
+      Path home = Files.createTempDirectory("selaras-payara-").toAbsolutePath();
+      home.toFile().deleteOnExit();
+      Path adapter = file(home, "selaras.rar");
+      ClassPathPrograms.copy(ClassPathPrograms.found("selaras/localnode/selaras.rar"), adapter);
+      return String.join(
+          " ",
+          "--nohazelcast",
+          "--systemproperties " + write(home, "system.properties", "selaras.nodes=" + address),
+          "--prebootcommandfile " + write(home, "before-boot", ON_LOOPBACK),
+          // with --deploy, the adapter would come after the application that needs it
+          "--postbootcommandfile " + write(home, "after-boot", "deploy " + adapter));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path write(Path home, String name, String line) throws IOException {
+    return Files.writeString(file(home, name), line + "\n");
+  }
+
+  private static Path file(Path home, String name) {
+    Path file = home.resolve(name);
+    file.toFile().deleteOnExit();
+    return file;
+  }
+}
