@@ -75,6 +75,7 @@
     <!-- versions that several modules need; all others stand where they are used -->
     <payara.version>7.2026.11</payara.version>
     <embedded-redis.version>0.9.1</embedded-redis.version>
+    <arquillian.version>1.10.2.Final</arquillian.version>
     <junit.version>6.1.3</junit.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <surefire.version>3.6.1</surefire.version>

@@ -73,6 +73,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.jboss.arquillian.container</groupId>
+      <artifactId>arquillian-container-spi</artifactId>
+      <version>${arquillian.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- users bring their own JUnit, 5 or 6 -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

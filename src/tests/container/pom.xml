@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.jboss.arquillian.junit5</groupId>
       <artifactId>arquillian-junit5-container</artifactId>
-      <version>1.10.2.Final</version>
+      <version>${arquillian.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +56,9 @@ class NodeInContainerIT {
   @Deployment
   static WebArchive node() throws URISyntaxException {
     return Deployments.withTestHelpers(
-        ShrinkWrap.createFromZipFile(WebArchive.class, new File("target/selaras.war")));
+        ShrinkWrap.create(ZipImporter.class, "ROOT.war")
+            .importFrom(new File("target/selaras.war"))
+            .as(WebArchive.class));
   }
 
   @BeforeEach

@@ -42,7 +42,7 @@ import selaras.testing.neighbour.RealRedis;
       System.setProperty("payara.autoBindHttp", "false");
       System.setProperty(
           "selaras.payara.options",
-          "--nohazelcast --port %d --contextroot / --systemproperties %s --prebootcommandfile %s"
+          "--nohazelcast --port %d --systemproperties %s --prebootcommandfile %s"
               .formatted(
                   port,
                   Files.write(home.resolve("node.properties"), settings),
