@@ -5,7 +5,6 @@ package selaras.store;
  * needs the level of its own release, because the gates of all earlier levels are open already.
  */
 public enum UpgradeLevel {
-  RELEASE_0_10("0.10"),
   RELEASE_0_11("0.11");
 
   /** The earliest release whose nodes may run beside this one. */

@@ -33,7 +33,7 @@ final class ReleasedApiIT {
       Pattern.compile(
           String.join(
               "|",
-              "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|outage|reentrant|selector|xa)\\..*",
+              "selaras\\.client\\.(cache|gson|handler|http|json|link|memory|messaging|outage|receive|reentrant|selector|xa)\\..*",
               "selaras\\.client\\.job\\.(Interceptors|JobDelivery)",
               "selaras\\.client\\.lease\\.(?!LossReason$).*",
               "selaras\\.connector\\.(client|config|gson|health|link|payara|provider|recovery|selector)\\..*",

@@ -116,10 +116,9 @@ class GrantRequests {
     Map<PooledQueue, ConsumerName> named = new LinkedHashMap<>();
     List<PooledQueue> queues =
         grant.objects("queues", MAX_ENTRIES).stream().map(it -> queue(it, named)).toList();
-    var concurrency = grant.optionalNumber("concurrency", 1, Long.MAX_VALUE);
-    if (upgrade.wasOpen(UpgradeLevel.RELEASE_0_10)) {
-      concurrency.ifPresent(it -> consumers.notePool(grant.call(), pool(grant), it, named));
-    }
+    grant
+        .optionalNumber("concurrency", 1, Long.MAX_VALUE)
+        .ifPresent(it -> consumers.notePool(grant.call(), pool(grant), it, named));
     return queues;
   }
 

@@ -70,7 +70,7 @@ final class UpgradeGateIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "RELEASE_0_11")
+  @EnumSource
   void gate_duringARollingUpgrade_opensWithTheLastNode(UpgradeLevel level) {
     heartbeatOfLastRelease("two");
     RedisUpgradeGate one = started("one");
@@ -88,7 +88,7 @@ final class UpgradeGateIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "RELEASE_0_11")
+  @EnumSource
   void gate_onceOpen_outlastsMembersThatAreDownAndAnEmptyRedis(UpgradeLevel level) {
     RedisUpgradeGate one = started("one");
     started("two").leave();
@@ -101,7 +101,7 @@ final class UpgradeGateIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "RELEASE_0_11")
+  @EnumSource
   void gate_whenANodeGoesBack_closes(UpgradeLevel level) {
     started("two");
     RedisUpgradeGate one = started("one");

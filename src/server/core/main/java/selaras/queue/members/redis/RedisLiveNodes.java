@@ -132,7 +132,6 @@ public final class RedisLiveNodes implements LiveNodes {
 
     boolean hasReleaseBefore(UpgradeLevel level) {
       return switch (level) {
-        case RELEASE_0_10 -> lowestFraction < EARLIEST_FRACTION;
         case RELEASE_0_11 -> lowestFraction < 0.99609375;
       };
     }
