@@ -52,7 +52,10 @@ rewrites() { # SIDE: how many its Redis servers have started so far
 
 start_rewrites() { # SIDE
   local server
-  for server in $(redis_servers "$1"); do redis_call "$1" "$server" bgrewriteaof >/dev/null; done
+  for server in $(redis_servers "$1"); do
+    redis_call "$1" "$server" acl setuser default +bgrewriteaof >/dev/null # a master that overlaps its syncs denies it
+    redis_call "$1" "$server" bgrewriteaof >/dev/null
+  done
 }
 
 await_rewrites() { # SIDE: so that none runs into another side's turn

@@ -5077,6 +5077,11 @@ components:
             form: {type: string, description: "standalone, sentinel, cluster, or raft if the nodes choose the master"}
             failover: {$ref: "#/components/schemas/Failover"}
             servers: {type: array, items: {type: string}}
+            sync_overlap:
+              type: string
+              description: >-
+                "on" if this node's server is the master and syncs at the same time as its replicas. Otherwise the reason:
+                off, other_master, upgrading, single_server, untested_server or pending.
             masters:
               type: array
               description: the masters that answered the latest check; a figure that Redis does not report is missing

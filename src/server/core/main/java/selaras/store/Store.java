@@ -51,5 +51,5 @@ public interface Store {
    * @param form {@code standalone}, {@code sentinel}, {@code cluster} or {@code raft}
    * @param servers {@code host:port} of the masters; empty while none is known
    */
-  record Setup(String form, List<String> servers) {}
+  record Setup(String form, List<String> servers, SyncOverlap syncOverlap) {}
 }

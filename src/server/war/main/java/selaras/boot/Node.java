@@ -23,6 +23,7 @@ import selaras.memory.CensusTask;
 import selaras.memory.redis.RedisCensus;
 import selaras.queue.Partition;
 import selaras.queue.limit.ChargeCounter;
+import selaras.store.UpgradeLevel;
 import selaras.store.redis.disk.OwnDiskWatch;
 import selaras.web.cluster.Version;
 import selaras.web.definitions.DefinitionsApplier;
@@ -104,6 +105,9 @@ public class Node implements ServletContextListener {
     parts.leaseExpirer.start();
     parts.seriesStarter.start();
     parts.lockMirror.start(parts.settings.mirrorInterval);
+    if (parts.settings.overlapsSyncs) {
+      parts.store.overlapSyncsOnce(() -> parts.upgradeGate.wasOpen(UpgradeLevel.RELEASE_0_11));
+    }
     parts.store.startChecks(parts::mayRest);
     parts.startDeletingLibraries();
     parts.ownDisk.ifPresent(OwnDiskWatch::start);

@@ -116,6 +116,7 @@ final class Settings extends ConfigReader {
 
   final NodeTls tls = new NodeTls(this::optional, topology.me().host());
   final RedisSettings redis = tls.redis;
+  final boolean overlapsSyncs = flag("redis.own.overlap_syncs");
   private final RatisTls.Mode raftTlsMode = choice("raft.tls.mode", RatisTls.Mode.values());
 
   final PageSettings pages =

@@ -58,6 +58,7 @@ public final class DoctorCommand implements Callable<Integer> {
     findings.addAll(findings.size() - 1, new PageReport(statuses).checks());
     findings.addAll(findings.size() - 1, new DamageReport(members).checks());
     survey.unread().ifPresent(it -> findings.add(findings.size() - 1, incomplete(it)));
+    findings.addAll(findings.size() - 1, SyncOverlapReport.checks(statuses));
     List<String> names = members.stream().map(NodeReport::name).toList();
     findings.addAll(findings.size() - 1, new SyncReport(names, statuses).checks());
     if (statuses.size() < members.size()) {

@@ -11,17 +11,16 @@ import javax.net.ssl.SSLHandshakeException;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.util.SafeEncoder;
 import selaras.failover.node.ServerAccess.UnreachableException;
 import selaras.failover.rules.Sighting.Absence;
+import selaras.store.redis.ControlChannel;
 import selaras.store.redis.sockets.RedisSockets;
 
 /** One connection to a server, which is never opened again. Not thread-safe. */
-final class ControlConnection implements AutoCloseable {
+final class ControlConnection implements ControlChannel, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(ControlConnection.class.getName());
 
   private final Connection connection;
@@ -39,35 +38,20 @@ final class ControlConnection implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends commands in one round trip, and returns their replies as texts, numbers and lists.
-   *
-   * @throws UnreachableException also if one of the replies is an error
-   */
-  List<Object> send(List<List<String>> commands) {
+  /** Any failure, also an error among the replies, is an {@link UnreachableException}. */
+  @Override
+  public List<Object> send(List<List<String>> commands) {
     try {
       if (connection.isBroken() || !connection.isConnected()) {
         // Jedis would connect again, and the new connection would not be the hold
         throw new JedisConnectionException("the connection is closed");
       }
-      for (List<String> words : commands) {
-        connection.sendCommand(
-            Protocol.Command.valueOf(words.getFirst()),
-            words.subList(1, words.size()).toArray(String[]::new));
-      }
-      List<Object> replies = connection.getMany(commands.size());
+      List<Object> replies = ControlChannel.on(connection).send(commands);
       connection.setSoTimeout(patienceMillis);
-      return replies.stream().map(ControlConnection::decoded).toList();
+      return replies;
     } catch (JedisException e) {
       throw unreachable(e);
     }
-  }
-
-  private static Object decoded(Object reply) {
-    if (reply instanceof JedisDataException error) {
-      throw error;
-    }
-    return SafeEncoder.encodeObject(reply);
   }
 
   private static UnreachableException unreachable(JedisException failure) {

@@ -2,25 +2,20 @@ package selaras.failover.redis;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import redis.clients.jedis.HostAndPort;
 import selaras.failover.node.ServerAccess;
 import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Step;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
+import selaras.store.redis.SyncWindow;
 
-/**
- * The connection by which the leader steers a server. It names itself, and then closes all other
- * connections of that name. Of two that do so at once, at least one sees the other.
- */
+/** The connection by which the leader steers a server. Taking it closes all earlier ones. */
 final class RedisHold implements ServerAccess.Hold {
   /** The port of a sealed server's master. No program can listen on it. */
   static final String NO_PORT = "0";
 
   private static final String NAME = "selaras-hold";
-  private static final Pattern HOLD =
-      Pattern.compile("^id=(\\d+) .* name=" + NAME + " ", Pattern.MULTILINE);
   private static final LuaScript BEGIN_EPOCH = LuaScript.load("store/begin-epoch");
   private static final List<String> READ_ONLY =
       List.of("CONFIG", "SET", "replica-read-only", "yes");
@@ -39,7 +34,7 @@ final class RedisHold implements ServerAccess.Hold {
   public ServerState take(Step.OnServer step) {
     connection.send(
         switch (step) {
-          case Step.Hold hold -> closeOtherHolds();
+          case Step.Hold hold -> hold();
           case Step.Seal seal -> seal();
           case Step.Guard guard -> List.of(copyGuard.prepare(connection, guard.id()));
           case Step.RelaxGuard relax -> List.of(CopyGuard.relax(connection));
@@ -53,22 +48,16 @@ final class RedisHold implements ServerAccess.Hold {
     return new RedisProbe(connection, names, copyGuard).read().state();
   }
 
-  /** {@code CLIENT KILL} with a filter leaves out the connection that sends it. */
-  private List<List<String>> closeOtherHolds() {
-    List<Object> replies =
-        connection.send(
-            List.of(
-                List.of("CLIENT", "SETNAME", NAME), List.of("CLIENT", "LIST", "TYPE", "normal")));
-    return HOLD.matcher((String) replies.getLast())
-        .results()
-        .map(hold -> List.of("CLIENT", "KILL", "ID", hold.group(1), "SKIPME", "yes"))
-        .toList();
+  private List<List<String>> hold() {
+    connection.takeName(NAME);
+    return List.of();
   }
 
   /** Subscribers would wait for messages here until they miss their heartbeats. */
-  private static List<List<String>> seal() {
-    return List.of(
-        List.of("REPLICAOF", "127.0.0.1", NO_PORT), List.of("CLIENT", "KILL", "TYPE", "pubsub"));
+  private List<List<String>> seal() {
+    connection.ask("REPLICAOF", "127.0.0.1", NO_PORT);
+    SyncWindow.end(connection);
+    return List.of(List.of("CLIENT", "KILL", "TYPE", "pubsub"));
   }
 
   /**
@@ -76,7 +65,8 @@ final class RedisHold implements ServerAccess.Hold {
    * commands. A replica would not queue a script with flags, and needs none, since it ignores its
    * memory limit.
    */
-  private static List<List<String>> promote(Step.Promote step) {
+  private List<List<String>> promote(Step.Promote step) {
+    SyncWindow.dismissOpener(connection);
     return List.of(
         List.of("MULTI"),
         List.of("REPLICAOF", "NO", "ONE"),

@@ -19,6 +19,7 @@ import selaras.failover.rules.ServerVersion.Product;
 import selaras.store.ClusterClock;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ServerInfo;
+import selaras.store.redis.SyncWindow;
 
 /**
  * Reads the state of a server.
@@ -69,6 +70,7 @@ final class RedisProbe implements ServerAccess.Probe {
               "appendonly",
               "appendfsync",
               "no-appendfsync-on-rewrite",
+              SyncWindow.REWRITE_SIZE,
               CopyGuard.SETTING,
               Origins.VERDICT_SETTING),
           List.of("CLIENT", "INFO"),
@@ -103,6 +105,7 @@ final class RedisProbe implements ServerAccess.Probe {
     lastRead = info;
     lastReadAt = System.nanoTime();
     Map<Object, Object> settings = pairs((List<?>) replies.get(5));
+    closeWindow(info, settings);
     Optional<String> wrongSetting = wrongSetting(settings);
     boolean isDirty = DIRTY.matcher((String) replies.get(6)).find();
     boolean isRewriting =
@@ -140,6 +143,20 @@ final class RedisProbe implements ServerAccess.Probe {
         state,
         info.number("server_time_usec") / 1000,
         info.number("master_last_io_seconds_ago") >= SILENT_LINK_SECONDS);
+  }
+
+  /**
+   * Syncs the position that was read, and corrects the settings that were read during a {@link
+   * SyncWindow}. A master that showed none may have opened one later in the same pass.
+   */
+  private void closeWindow(ServerInfo info, Map<Object, Object> settings) {
+    long rewriteSize = number(settings.get(SyncWindow.REWRITE_SIZE));
+    if (SyncWindow.isSuspended(rewriteSize)) {
+      connection.send(List.of(SyncWindow.closeAndResume(rewriteSize)));
+      settings.put("appendfsync", "always");
+    } else if (info.is("role", "master") && "always".equals(settings.get("appendfsync"))) {
+      connection.send(List.of(SyncWindow.CLOSE));
+    }
   }
 
   @Override

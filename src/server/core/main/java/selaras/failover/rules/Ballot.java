@@ -73,7 +73,7 @@ final class Ballot {
     return position.isBefore(vote.history().confirmed()) && position.isBefore(vote.position());
   }
 
-  /** A master stores each write before any replica gets it. */
+  /** A master has stored each write that was confirmed in its epoch. */
   private boolean wasLatestMaster(String server) {
     return server.equals(record.master()) && votes.get(server).position().epoch() == record.epoch();
   }

@@ -75,7 +75,7 @@ public final class MajorityProof {
 
   /**
    * Returns whether the voters of the record are seen to have a position that its master has
-   * answered with. The master writes to its disk before it answers.
+   * answered with. A round trip or a probe has made the master sync it by then.
    */
   static boolean isStored(Situation now, Position position) {
     MasterRecord record = now.record();

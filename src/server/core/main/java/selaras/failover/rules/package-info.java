@@ -27,7 +27,8 @@
  *   <li>Each round trip ends by raising the position. Its replies are passed on only when a
  *       majority of the voters has that position on disk ({@link
  *       selaras.failover.rules.MajorityProof}). That holds for reads too, since they may show a
- *       change that no majority has yet.
+ *       change that no majority has yet. The master is always part of that majority, although it
+ *       may sync at the same time as the replicas; {@code selaras.store.redis.SyncWindow} says why.
  *   <li>A server starts sealed, so a master that has lost data cannot pass the loss on.
  *   <li>A majority is sealed before its positions count. One of its servers has each acknowledged
  *       change, and the old master can gather no majority for another one.

@@ -2,8 +2,11 @@ package selaras.store.redis;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -11,8 +14,10 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisCredentials;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.ClusterClock;
+import selaras.store.SyncOverlap;
 import selaras.store.redis.sockets.RedisSockets;
 import selaras.store.redis.time.ClockCheck;
 
@@ -68,6 +73,9 @@ final class ConnectionFactory implements AutoCloseable {
   /** The number of round trips that failed because a server did not answer or was a replica. */
   final LongAdder failures = new LongAdder();
 
+  /** See {@link RedisStore#overlapSyncsOnce}. */
+  volatile Supplier<SyncOverlap> overlapPermission = () -> SyncOverlap.OFF;
+
   /**
    * @param callbacks completes the futures of asynchronous commands
    */
@@ -105,12 +113,27 @@ final class ConnectionFactory implements AutoCloseable {
   }
 
   RedisServer server(HostAndPort address) {
-    return server(address, acknowledgement());
+    return server(address, acknowledgement(), Optional.empty());
   }
 
-  RedisServer server(HostAndPort address, Acknowledgement acknowledgement) {
+  RedisServer server(
+      HostAndPort address, Acknowledgement acknowledgement, Optional<RedisServer.Overlap> overlap) {
     var pool = new ServerConnections(address, config, poolConfig());
-    return new RedisServer(address, pool, this, acknowledgement);
+    return new RedisServer(address, pool, this, acknowledgement, overlap);
+  }
+
+  /** Opens a connection that stays closed once it is, whereas Jedis would silently reconnect. */
+  Connection openOnce(HostAndPort server) {
+    var sockets = new RedisSockets(server, config);
+    var isUsed = new AtomicBoolean();
+    return new Connection(
+        () -> {
+          if (isUsed.getAndSet(true)) {
+            throw new JedisConnectionException("the connection is closed");
+          }
+          return sockets.createSocket();
+        },
+        config);
   }
 
   /** Opens a connection that belongs to no pool. */

@@ -2,10 +2,12 @@ package selaras.store.redis;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import selaras.store.ElectedMaster;
 import selaras.store.StoreWarning;
+import selaras.store.SyncOverlap;
 import selaras.store.retry.SuccessorWait;
 
 /**
@@ -14,12 +16,17 @@ import selaras.store.retry.SuccessorWait;
  */
 final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Servers {
   private final ElectedMaster<E> elected;
+  private final String own;
   private final ConnectionFactory connections;
   private volatile Current current;
 
   private record Current(long epoch, RedisServer master, SuccessorWait successorWait) {}
 
-  ElectedServers(ElectedMaster<E> elected, ConnectionFactory connections) {
+  /**
+   * @param own the address of this node's server
+   */
+  ElectedServers(ElectedMaster<E> elected, String own, ConnectionFactory connections) {
+    this.own = own;
     this.elected = elected;
     this.connections = connections;
   }
@@ -81,14 +88,32 @@ final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Serve
     Current before = current;
     if (before == null || before.epoch() < serving.epoch()) {
       var majority = new MajorityAcknowledgement<>(elected, serving, connections.timeout());
+      Optional<RedisServer.Overlap> overlap =
+          opener(serving).map(it -> new RedisServer.Overlap(it, majority.through(it)));
       RedisServer master =
-          connections.server(HostAndPort.from(serving.master()), new PolledReplies(majority));
+          connections.server(
+              HostAndPort.from(serving.master()), new PolledReplies(majority), overlap);
       current = new Current(serving.epoch(), master, new SuccessorWait());
       if (before != null) {
         before.master().close();
       }
     }
     return current.master();
+  }
+
+  /** A window needs a second exchange, which is cheap only on the master's own machine. */
+  private Optional<WindowOpener> opener(E serving) {
+    if (!serving.master().equals(own)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new WindowOpener(
+            serving.epoch(),
+            () -> connections.openOnce(HostAndPort.from(own)),
+            () ->
+                serving.majority() > 1
+                    ? connections.overlapPermission.get()
+                    : SyncOverlap.SINGLE_SERVER));
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandFlagsRegistry.CommandFlag;
 import redis.clients.jedis.Protocol.Command;
@@ -20,13 +21,17 @@ import selaras.store.ElectedMaster;
 /**
  * Accepts the replies of the master of one epoch only if a majority of the voters has on disk all
  * that the master had written by then. Each round trip raises the position, waits for the replicas,
- * and reads how many links the master has had. {@link selaras.failover.rules.MajorityProof} says
- * when that is enough, and when the replicas themselves are asked.
+ * closes any {@link SyncWindow}, and reads how many links the master has had. {@link
+ * selaras.failover.rules.MajorityProof} says when that is enough, and when the replicas themselves
+ * are asked.
  */
 final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
     implements Acknowledgement {
   private static final LuaScript ADVANCE = LuaScript.load("store/advance").alsoWhenFull();
   private static final CommandArguments STATS = new CommandArguments(Command.INFO).add("stats");
+  private static final CommandArguments CLOSE = WindowOpener.command(SyncWindow.CLOSE);
+  private static final CommandArguments EVENTS = new CommandArguments(Command.CLIENT).add("INFO");
+  private static final Pattern BACKED_UP = Pattern.compile(" events=r?w");
 
   /** The commands that neither change nor show data. */
   private static final Set<ProtocolCommand> WITHOUT_DATA =
@@ -79,6 +84,18 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
   @Override
   public List<Object> send(
       List<CommandArguments> commands, Function<List<CommandArguments>, List<Object>> exchange) {
+    return send(commands, exchange, Optional.empty());
+  }
+
+  /** Returns the same rule for round trips on the connection that the opener has lent. */
+  Acknowledgement through(WindowOpener opener) {
+    return (commands, exchange) -> send(commands, exchange, Optional.of(opener));
+  }
+
+  private List<Object> send(
+      List<CommandArguments> commands,
+      Function<List<CommandArguments>, List<Object>> exchange,
+      Optional<WindowOpener> opener) {
     if (commands.stream().allMatch(command -> WITHOUT_DATA.contains(command.getCommand()))) {
       return exchange.apply(commands);
     }
@@ -87,18 +104,26 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
     Duration time = BoundedWrites.timeForReplies(commands, timeout);
     CommandArguments waitForReplicas = ReplicaAcknowledgement.waitFor(replicas, time);
     var confirmation =
-        List.of(ScriptCommand.after(commands, nextAdvance()), waitForReplicas, STATS);
+        List.of(
+            ScriptCommand.after(commands, nextAdvance()), waitForReplicas, CLOSE, STATS, EVENTS);
     all.addAll(confirmation);
-    List<Object> replies =
-        needsSeveralSyncs(commands)
-            ? withOneSync(all, commands.size() + 1, exchange)
-            : exchange.apply(all);
+    List<Object> replies;
+    if (opener.isPresent() && areFunctions(commands) && time.equals(timeout)) {
+      replies = opener.get().overlap(all, commands.size() + 1, exchange);
+    } else if (needsSeveralSyncs(commands)) {
+      replies = withOneSync(all, commands.size() + 1, exchange);
+    } else {
+      replies = exchange.apply(all);
+    }
     List<Object> own = replies.subList(0, commands.size());
     List<Object> proof = replies.subList(commands.size(), all.size());
     for (int waits = 1;
         waits < WAITS_MAX && areReplicasLate(proof) && time.equals(timeout) && !hasEnded();
         waits++) {
       proof = exchange.apply(confirmation);
+    }
+    if (mayHaveOvertakenSync(proof)) {
+      var unused = exchange.apply(CONFIRM);
     }
     Optional<String> missing = missing(proof, trustedLinks, time);
     if (missing.isPresent()) {
@@ -128,10 +153,23 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
         || !elected.hasMajority(serving);
   }
 
+  static boolean areFunctions(List<CommandArguments> commands) {
+    return commands.stream().allMatch(command -> command.getCommand() == Command.FCALL);
+  }
+
+  /**
+   * Replies that have backed up during a window are sent as soon as the socket has space, and may
+   * take the closing's reply along before its pass ends. Any further reply is of a later pass.
+   */
+  private static boolean mayHaveOvertakenSync(List<Object> proof) {
+    return !(proof.getLast() instanceof byte[] client)
+        || BACKED_UP.matcher(SafeEncoder.encode(client)).find();
+  }
+
   /** Redis reads 16 KB at a time, and syncs after every read that completes a script. */
   private static boolean needsSeveralSyncs(List<CommandArguments> commands) {
     return commands.size() > 1
-        && commands.stream().allMatch(command -> command.getCommand() == Command.FCALL)
+        && areFunctions(commands)
         && commands.stream().mapToLong(BoundedWrites::bytesOf).sum() > ONE_READ_BYTES;
   }
 
@@ -201,7 +239,8 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
   private Optional<String> missing(List<Object> replies, OptionalLong trustedLinks, Duration time) {
     if (!(replies.get(0) instanceof Long counter
         && replies.get(1) instanceof Long confirmed
-        && replies.get(2) instanceof byte[] stats)) {
+        && replies.get(2) instanceof byte[]
+        && replies.get(3) instanceof byte[] stats)) {
       return Optional.of("the Redis master has changed during the call");
     }
     if (confirmed < replicas) {

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.store.BulkAllowance;
+import selaras.store.SyncOverlap;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
 import selaras.store.redis.time.ClockCheck;
@@ -89,10 +91,14 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
     }
   }
 
+  /** A connection on which the master syncs while its replicas do, and the rule for its replies. */
+  record Overlap(WindowOpener opener, Acknowledgement rule) {}
+
   private final HostAndPort address;
   private final ConnectionPool connections;
   private final ConnectionFactory shared;
   private final Acknowledgement acknowledgement;
+  private final Optional<Overlap> overlap;
   private final ServerScripts scripts;
   private final BulkAllowance allowance;
 
@@ -112,12 +118,14 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
       HostAndPort address,
       ConnectionPool connections,
       ConnectionFactory shared,
-      Acknowledgement acknowledgement) {
+      Acknowledgement acknowledgement,
+      Optional<Overlap> overlap) {
     super(Math.max(1, connections.getMaxTotal() - 1), BATCH_MAX, shared.callbacks);
     this.address = address;
     this.connections = connections;
     this.shared = shared;
     this.acknowledgement = acknowledgement;
+    this.overlap = overlap;
     this.scripts = new ServerScripts(address.toString());
     this.allowance = new BulkAllowance(shared.timeout(), System::nanoTime);
   }
@@ -133,6 +141,10 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   /** See {@link Acknowledgement#hasEnded}. */
   boolean hasEnded() {
     return acknowledgement.hasEnded();
+  }
+
+  Optional<SyncOverlap> syncOverlap() {
+    return overlap.map(it -> it.opener().state());
   }
 
   ConnectionPool connections() {
@@ -157,6 +169,7 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   @Override
   public void close() {
     connections.close();
+    overlap.ifPresent(it -> it.opener().close());
     patient.forEach(BoundedWrites::close);
   }
 
@@ -244,7 +257,15 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   }
 
   private List<Object> send(Connection connection, List<CommandArguments> commands) {
-    return send(connection, commands, acknowledgement, all -> replies(connection, all));
+    return overlap
+        .filter(any -> MajorityAcknowledgement.areFunctions(commands))
+        .flatMap(it -> it.opener().lend(lent -> send(lent, commands, it.rule())))
+        .orElseGet(() -> send(connection, commands, acknowledgement));
+  }
+
+  private List<Object> send(
+      Connection connection, List<CommandArguments> commands, Acknowledgement rule) {
+    return send(connection, commands, rule, all -> replies(connection, all));
   }
 
   private List<Object> send(

@@ -31,6 +31,7 @@ import selaras.store.PoolStats;
 import selaras.store.Store;
 import selaras.store.StoreUnavailableException;
 import selaras.store.StoreWarning;
+import selaras.store.SyncOverlap;
 import selaras.store.TripsFile;
 import selaras.store.outage.Sweep;
 import selaras.store.redis.outage.OutageTracker;
@@ -112,6 +113,16 @@ public final class RedisStore implements Store, AutoCloseable {
   public void startChecks(BooleanSupplier mayRest) {
     watch.start(mayRest);
     losses.start(servers, scripts, lull, settings.refresh(), mayRest);
+  }
+
+  /**
+   * Lets this node open {@linkplain SyncWindow windows} on its own server.
+   *
+   * @param areAllUpgraded whether all members close windows; must not block
+   */
+  public void overlapSyncsOnce(BooleanSupplier areAllUpgraded) {
+    connections.overlapPermission =
+        () -> areAllUpgraded.getAsBoolean() ? SyncOverlap.ON : SyncOverlap.UPGRADING;
   }
 
   /** Returns what lets tasks sleep while nothing changes in Redis. */
@@ -306,7 +317,12 @@ public final class RedisStore implements Store, AutoCloseable {
   public Setup setup() {
     List<String> masters =
         servers.masters().stream().map(it -> it.address().toString()).sorted().toList();
-    return new Setup(settings.form().word(), masters);
+    SyncOverlap overlap =
+        servers.masters().stream()
+            .flatMap(it -> it.syncOverlap().stream())
+            .findFirst()
+            .orElse(SyncOverlap.OTHER_MASTER);
+    return new Setup(settings.form().word(), masters, overlap);
   }
 
   /** Returns the state of the connections to all masters together. */

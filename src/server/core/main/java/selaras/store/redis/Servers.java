@@ -29,7 +29,8 @@ interface Servers extends AutoCloseable {
           new SentinelServers(watched, connections, settings.refresh());
       case RedisMode.Cluster cluster ->
           new ClusterServers(cluster, connections, settings.refresh());
-      case RedisMode.Raft own -> new ElectedServers<>(elected.orElseThrow(), connections);
+      case RedisMode.Raft own ->
+          new ElectedServers<>(elected.orElseThrow(), own.own(), connections);
     };
   }
 

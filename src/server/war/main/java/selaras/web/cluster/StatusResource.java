@@ -130,6 +130,7 @@ public class StatusResource {
         .with("reachable", store.isReachable())
         .with("form", store.setup().form())
         .with("servers", store.setup().servers())
+        .with("sync_overlap", store.setup().syncOverlap().name().toLowerCase(Locale.ROOT))
         .with("masters", store.usage().stream().map(StatusResource::master).toList())
         .with("warnings", store.warnings().stream().map(StatusResource::warning).toList())
         .with("failover", failover.status().map(FailoverAnswers::status).orElse(null));

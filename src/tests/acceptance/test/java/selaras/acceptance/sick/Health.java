@@ -56,6 +56,10 @@ record Health(Api api, List<Host> hosts, int firstRedisPort) {
     return roles(status(host));
   }
 
+  boolean overlapsSyncs(Host host) {
+    return status(host).getJsonObject("redis").getString("sync_overlap", "").equals("on");
+  }
+
   /** Returns names such as "node-1 raft". */
   List<String> slowDisks(Host witness) {
     return status(witness).getJsonArray("disks").stream()

@@ -1,14 +1,17 @@
 package selaras.acceptance.sick;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import selaras.acceptance.ledger.Commands;
 import selaras.testing.Eventually;
+import selaras.testing.cluster.Hardware;
 import selaras.testing.cluster.InstalledMachine;
 import selaras.testing.cluster.UnpackedRelease;
 
@@ -58,6 +61,15 @@ final class Host implements AutoCloseable {
   List<StoredFile> logs() throws IOException {
     return Stream.concat(history.scan(Area.RAFT).stream(), history.scan(Area.REDIS).stream())
         .toList();
+  }
+
+  /** Returns what its Redis has appended to its files, whether that is synced or not. */
+  String redisCommands() throws IOException {
+    return history.scan(Area.REDIS).stream()
+        .filter(file -> file.path().toString().endsWith(".incr.aof"))
+        .max(Comparator.comparing(file -> file.path().toFile().lastModified()))
+        .map(file -> new String(file.bytes(), StandardCharsets.ISO_8859_1))
+        .orElse("");
   }
 
   synchronized void switchOn() throws IOException {

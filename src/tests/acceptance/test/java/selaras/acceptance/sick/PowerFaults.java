@@ -1,6 +1,7 @@
 package selaras.acceptance.sick;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import selaras.testing.Pause;
+import selaras.testing.cluster.Hardware;
 
 /** Cuts the power of machines under load. */
 final class PowerFaults {
@@ -28,7 +31,7 @@ final class PowerFaults {
 
   static Injury cut(Episode episode, List<Host> victims, boolean tears) throws IOException {
     episode.depositAt(episode.anyHost());
-    // the master goes last, since it sends its replicas only what it has synced
+    // the master goes last, since it sends its replicas nothing while its sync hangs
     for (Host host : victims) {
       if (host != episode.roles().master()) {
         host.hardware().setSyncs(Hardware.Syncs.HANGING);
@@ -37,8 +40,50 @@ final class PowerFaults {
     Pause.of(LAST_SYNC);
     victims.forEach(host -> host.hardware().setSyncs(Hardware.Syncs.HANGING));
     Pause.of(LAST_SYNC);
-    Host.freeze(victims);
+    return switchOffAndOn(episode, victims, tears);
+  }
 
+  /**
+   * The master, or every machine, loses power while a replica has a write that the master lacks.
+   */
+  static Injury cutInWindow(Episode episode) throws IOException {
+    episode.depositAt(episode.anyHost());
+    Health health = episode.health();
+    var master = new AtomicReference<Host>();
+    health.await(
+        "the master hangs in a window",
+        () -> {
+          master.set(health.rolesSeenBy(episode.anyHost()).master());
+          return health.overlapsSyncs(master.get()) && hangsInWindow(episode, master.get());
+        });
+    Pause.of(LAST_SYNC);
+    Random random = episode.random();
+    List<Host> victims = random.nextBoolean() ? episode.site().hosts() : List.of(master.get());
+    switchOffAndOn(episode, victims, random.nextBoolean());
+    return Injury.of(master.get());
+  }
+
+  /** Lets the syncs work again if the first one to hang was not that of a window. */
+  private static boolean hangsInWindow(Episode episode, Host master) {
+    try {
+      int before = master.redisCommands().length();
+      master.hardware().setSyncs(Hardware.Syncs.HANGING);
+      Pause.of(LAST_SYNC.dividedBy(4));
+      String written = master.redisCommands();
+      String end = written.substring(Math.max(0, written.length() - 4_000));
+      if (written.length() > before && episode.anyExcept(master).redisCommands().contains(end)) {
+        return true;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    master.hardware().restoreSyncs();
+    return false;
+  }
+
+  private static Injury switchOffAndOn(Episode episode, List<Host> victims, boolean tears)
+      throws IOException {
+    Host.freeze(victims);
     for (Host host : victims) {
       Chart.note(episode.name(host) + " lost writes to " + cutOne(episode, host, tears));
     }

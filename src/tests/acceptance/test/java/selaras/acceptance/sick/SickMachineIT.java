@@ -16,6 +16,7 @@ import selaras.acceptance.ledger.Deck;
 import selaras.testing.Directories;
 import selaras.testing.Processes;
 import selaras.testing.Seeds;
+import selaras.testing.cluster.Hardware;
 import selaras.testing.cluster.InstalledMachine;
 import selaras.testing.cluster.UnpackedRelease;
 
@@ -29,7 +30,8 @@ class SickMachineIT {
   private static final int FAULTS = Integer.getInteger("selaras.sick.faults", 0);
   private static final String FEW =
       "SLOW_SYNCS,REDIS_FILE_FAVOURED:FLIPPED_BIT,CLOCK_AHEAD,PAGE_FILE,HANGING_SYNCS,"
-          + "RAFT_FILE_WHILE_PEER_LAGS:ZEROED_SECTOR,CLOCK_OF_NEW_LEADER,TORN_POWER_CUT_OF_ALL";
+          + "RAFT_FILE_WHILE_PEER_LAGS:ZEROED_SECTOR,CLOCK_OF_NEW_LEADER,TORN_POWER_CUT_OF_ALL,"
+          + "POWER_CUT_IN_WINDOW";
   private static final String KINDS =
       System.getProperty("selaras.sick.kinds", FAULTS == 0 ? FEW : "all");
   private static final String RELEASE = System.getProperty("selaras.sick.release", "");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import selaras.testing.cluster.Hardware;
 
 /** The kinds of faults. Those that restart a node have a low weight, because they are slow. */
 enum Sickness {
@@ -19,6 +20,7 @@ enum Sickness {
   POWER_CUT_OF_ALL(1),
   TORN_POWER_CUT_OF_ONE(2),
   TORN_POWER_CUT_OF_ALL(2),
+  POWER_CUT_IN_WINDOW(2),
   CLOCK_AHEAD(2),
   CLOCK_BEHIND(2),
   CLOCK_OF_NEW_LEADER(2),
@@ -59,6 +61,7 @@ enum Sickness {
       case POWER_CUT_OF_ALL -> PowerFaults.cut(episode, episode.site().hosts(), false);
       case TORN_POWER_CUT_OF_ONE -> PowerFaults.cut(episode, List.of(episode.anyHost()), true);
       case TORN_POWER_CUT_OF_ALL -> PowerFaults.cut(episode, episode.site().hosts(), true);
+      case POWER_CUT_IN_WINDOW -> PowerFaults.cutInWindow(episode);
       case CLOCK_AHEAD -> ClockFaults.atMaster(episode, 1);
       case CLOCK_BEHIND -> ClockFaults.atMaster(episode, -1);
       case CLOCK_OF_NEW_LEADER -> ClockFaults.atNewLeader(episode);

@@ -1,6 +1,7 @@
 package selaras.acceptance.sick;
 
 import java.util.List;
+import selaras.testing.cluster.Hardware;
 
 /** Disturbs the syncs of one machine. The others must serve. */
 final class SyncFaults {

@@ -24,8 +24,12 @@ public final class SteadyMaster implements ElectedMaster<SteadyMaster.Epoch>, Cl
   private final URI uri;
 
   public SteadyMaster(RealRedis redis) {
+    this(redis, 1);
+  }
+
+  SteadyMaster(RealRedis redis, int majority) {
     uri = redis.uri();
-    epoch = new Epoch(1, "127.0.0.1:" + redis.port(), true, 1);
+    epoch = new Epoch(1, "127.0.0.1:" + redis.port(), true, majority);
     try (Jedis direct = new Jedis(redis.uri())) {
       direct.hset(RedisStore.POSITION_KEY, "epoch", "1");
       direct.set(RedisStore.POSITION_KEY + ":marker", "");
@@ -33,12 +37,14 @@ public final class SteadyMaster implements ElectedMaster<SteadyMaster.Epoch>, Cl
   }
 
   public RedisStore connect(Executor callbacks) {
+    return new RedisStore(settingsOfNodeBeside(epoch.master()), callbacks, Optional.of(this));
+  }
+
+  RedisSettings settingsOfNodeBeside(String server) {
     var plain = new RedisSettings(uri, Duration.ofSeconds(10), 3);
-    var form = new RedisMode.Raft(epoch.master(), plain.timeout());
-    var settings =
-        new RedisSettings(
-            form, plain.login(), plain.tls(), plain.timeout(), 3, plain.refresh(), 0, 0);
-    return new RedisStore(settings, callbacks, Optional.of(this));
+    var form = new RedisMode.Raft(server, plain.timeout());
+    return new RedisSettings(
+        form, plain.login(), plain.tls(), plain.timeout(), 3, plain.refresh(), 0, 0);
   }
 
   @Override

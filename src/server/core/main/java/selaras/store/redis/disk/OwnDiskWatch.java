@@ -16,6 +16,7 @@ import selaras.async.Task;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
+import selaras.store.redis.SyncWindow;
 import selaras.store.redis.sockets.RedisSockets;
 
 /**
@@ -28,8 +29,6 @@ import selaras.store.redis.sockets.RedisSockets;
  */
 public final class OwnDiskWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(OwnDiskWatch.class.getName());
-
-  private static final String MIN_REWRITE = "auto-aof-rewrite-min-size";
 
   private final String own;
   private final KeeperLink keeper;
@@ -87,7 +86,8 @@ public final class OwnDiskWatch implements AutoCloseable {
     if (connection == null) {
       connection = new Jedis(new RedisSockets(HostAndPort.from(own), config), config);
     }
-    Map<String, String> settings = connection.configGet("dir", "appenddirname", MIN_REWRITE);
+    Map<String, String> settings =
+        connection.configGet("dir", "appenddirname", SyncWindow.REWRITE_SIZE);
     ServerInfo info = ServerInfo.parse(connection.info());
     if (info.is("aof_enabled", "1") && info.is("loading", "0")) {
       latest =
@@ -98,7 +98,7 @@ public final class OwnDiskWatch implements AutoCloseable {
                   - info.number("used_memory_startup")
                   - info.number("mem_total_replication_buffers"),
               info.number("maxmemory"),
-              Long.parseLong(settings.get(MIN_REWRITE)));
+              SyncWindow.configured(Long.parseLong(settings.get(SyncWindow.REWRITE_SIZE))));
       directory = Optional.of(latest.files()).filter(Files::isDirectory).map(Path::getParent);
       keeper.serve(Path.of(settings.get("dir")), info, connection);
     }

@@ -1,4 +1,4 @@
-package selaras.acceptance.sick;
+package selaras.testing.cluster;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -8,12 +8,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import selaras.acceptance.ledger.Commands;
+import selaras.testing.Processes;
 
 /** Controls the syncs and the wall clock of one machine's processes, through {@code hardware.c}. */
-final class Hardware {
+public final class Hardware {
   /** In the same order as in the library. */
-  enum Syncs {
+  public enum Syncs {
     WORKING,
     HANGING,
     FAILING,
@@ -29,17 +29,18 @@ final class Hardware {
   private final ByteBuffer state;
   private Syncs usual = Syncs.WORKING;
 
-  Hardware(Path folder) throws IOException {
+  public Hardware(Path folder) throws IOException {
     library = folder.resolve("hardware.so");
-    Commands.run(
-        List.of(
+    var compiler =
+        new ProcessBuilder(
             "gcc",
             "-shared",
             "-fPIC",
             "-o",
             "" + library,
             "src/tests/testkit/native/hardware.c",
-            "-ldl"));
+            "-ldl");
+    Processes.run(compiler);
     file = folder.resolve("hardware.state");
     try (var open = new RandomAccessFile(file.toFile(), "rw")) {
       state = open.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 2L * Integer.BYTES);
@@ -48,27 +49,32 @@ final class Hardware {
   }
 
   /** Makes a program and its children run on this hardware. */
-  ProcessBuilder attach(ProcessBuilder program) {
+  public ProcessBuilder attach(ProcessBuilder program) {
     program.environment().put("LD_PRELOAD", "" + library);
     program.environment().put("TEST_HARDWARE", "" + file);
     return program;
   }
 
-  void setSyncs(Syncs syncs) {
+  /** Returns the words that run a command on this hardware. */
+  public List<String> launcher() {
+    return List.of("env", "LD_PRELOAD=" + library, "TEST_HARDWARE=" + file);
+  }
+
+  public void setSyncs(Syncs syncs) {
     state.putInt(0, syncs.ordinal());
   }
 
-  void restoreSyncs() {
+  public void restoreSyncs() {
     setSyncs(usual);
   }
 
   /** Makes syncs succeed without doing anything, which a power cut must expose. */
-  void disableSyncs() {
+  public void disableSyncs() {
     usual = Syncs.SKIPPED;
     restoreSyncs();
   }
 
-  void setClockOffset(Duration offset) {
+  public void setClockOffset(Duration offset) {
     state.putInt(Integer.BYTES, Math.toIntExact(offset.toSeconds()));
   }
 }
