@@ -49,7 +49,7 @@ final class FailoverFlawsIT {
     try {
       new FailoverSimulation(seed, flaw).endure(flaw.shownBy);
       return false;
-    } catch (FailoverSimulation.OutageException e) {
+    } catch (FailoverSimulation.OutageException | FailoverSimulation.LossException e) {
       return true;
     }
   }

@@ -19,9 +19,9 @@ import selaras.failover.rules.SimulatedServer.Ailment;
 
 /**
  * A seeded run of nodes, Redis servers and a log under faults. It throws a {@link LossException} as
- * soon as a reply, or a majority of the disks, lacks what an earlier reply has shown. It throws an
- * {@link OutageException} if, without faults, a master does not serve within a bound or does not
- * stay.
+ * soon as a reply, or a majority of the disks, lacks what an earlier reply has shown, or a power
+ * cut would look like damage. It throws an {@link OutageException} if, without faults, a master
+ * does not serve within a bound or does not stay.
  */
 final class FailoverSimulation {
   private static final long TICK = Duration.ofMillis(25).toNanos();
@@ -52,6 +52,10 @@ final class FailoverSimulation {
   List<NodeId> members;
   SimulatedNode leader;
   boolean isHealing;
+
+  /** Whether the master's own node opens windows. */
+  final boolean hasWindows;
+
   boolean hasCallers = true;
 
   boolean hasRollbackAlarm;
@@ -75,6 +79,7 @@ final class FailoverSimulation {
   FailoverSimulation(long seed, Flaw flaw) {
     this.flaw = flaw;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+    this.hasWindows = Math.floorMod(seed, 3) != 0;
     this.size = seed % 2 == 0 ? 3 : 5;
     for (int n = 0; n <= 5; n++) {
       String address = "redis-" + n;
@@ -276,7 +281,21 @@ final class FailoverSimulation {
     if (!lateCommands.isEmpty() && chance(0.03)) {
       lateCommands.remove(random.nextInt(lateCommands.size())).run();
     }
+    servers.stream().filter(server -> server.isUp).forEach(server -> server.window.endPass(this));
     checkDisks();
+    checkFloors();
+  }
+
+  /** A server whose disk is below its floor would count as damaged after a power cut. */
+  private void checkFloors() {
+    for (SimulatedServer server : servers) {
+      Position floor = committed().floorOf(server.address);
+      if (server.isUnsynced
+          && floor.epoch() == server.disk.position().epoch()
+          && server.disk.position().isBefore(floor)) {
+        throw new LossException();
+      }
+    }
   }
 
   /** After a power failure, any majority of the disks with a vote could elect the master. */

@@ -8,35 +8,47 @@ enum Flaw {
   /** The master's count of its replicas is always trusted. */
   COUNT_TRUSTED,
   /** A replica seems to have on disk what it has in memory. */
-  CONFIRMS_FROM_MEMORY(32),
+  CONFIRMS_FROM_MEMORY(37),
   /** A server that was the master starts as one again. */
   STARTS_AS_MASTER(22),
   /** Round trips do not raise the position. */
   POSITION_STANDS,
   /** Positions are read from servers that still follow their master. */
-  NOT_SEALED(53),
+  NOT_SEALED(154),
   /** An election sees the epochs of the servers, but not their counters. */
   ANY_POSITION_WINS(2),
   /** An election sees the counters of the servers, as if their data had no epochs. */
-  NO_EPOCHS(5),
+  NO_EPOCHS(6),
   /** An empty server votes. */
-  EMPTY_VOTES(12),
+  EMPTY_VOTES(20),
   /** A server with an old disk votes. */
-  NO_FLOORS(16),
+  NO_FLOORS(18),
   /** A new hold leaves the earlier ones open. */
-  HOLDS_STAY_OPEN(84),
+  HOLDS_STAY_OPEN(176),
   /** A leader steers without reading the log after it has taken a hold. */
-  LOG_NOT_READ(309),
+  LOG_NOT_READ(400),
   /** The log accepts a record that was made from an outdated one. */
-  OUTDATED_WRITES(11),
+  OUTDATED_WRITES(19),
   /** New voters need no data. */
   VOTERS_NOT_FILLED,
   /** A server accepts writes before it has written its new epoch. */
   PROMOTED_BEFORE_EPOCH(522),
   /** A server whose end had to be cut votes like any other. */
-  TORN_ENDS_TRUSTED(30),
+  TORN_ENDS_TRUSTED(48),
   /** A server that has lost all but its position votes. */
-  DAMAGED_COPIES_VOTE(1),
+  DAMAGED_COPIES_VOTE(19),
+  /** Only the opener closes its window, as beside a node of an earlier release. */
+  OTHERS_LEAVE_WINDOWS_OPEN(58),
+  /** A round trip closes the window in the pass of its own write. */
+  CLOSED_BEFORE_WAIT(58),
+  /** The connections of earlier openers stay open. */
+  EARLIER_OPENERS_STAY(368),
+  /** A rewrite may begin in a window. */
+  REWRITES_IN_WINDOWS,
+  /** A probe reports a position without closing the window. */
+  PROBES_LEAVE_WINDOWS_OPEN(430),
+  /** A late opening also runs on a server that is no longer the master. */
+  REPLICAS_GET_WINDOWS(OrdinaryAct.DELAY_AN_OPENING_UNTIL_THE_MASTER_IS_A_REPLICA),
   /** No epoch is guarded against a rollback. */
   RESTARTS_UNSEEN(OrdinaryAct.ROLL_BACK_A_MACHINE),
   /** A leader does not see how far a returning server's data were confirmed. */

@@ -276,6 +276,25 @@ enum OrdinaryAct {
     }
   },
 
+  /** It arrives between two probes, while the majority needs that server. */
+  DELAY_AN_OPENING_UNTIL_THE_MASTER_IS_A_REPLICA(1) {
+    @Override
+    void perform(FailoverSimulation world) {
+      SimulatedServer former = world.master();
+      int connection = former.window.take();
+      world.stall(former, FailoverSimulation.ticks(5));
+      world.pass(5);
+      world.awaitHealth();
+      int second = FailoverSimulation.ticks(1);
+      world.nodes.forEach(node -> world.stall(List.of("probes", node), second));
+      world.replicas().stream()
+          .filter(server -> server != former)
+          .limit(world.size / 2)
+          .forEach(server -> world.stall(server, second));
+      former.window.open(connection, world.flaw);
+    }
+  },
+
   CUT_POWER_WITH_ONE_THAT_CANNOT_BE_STEERED(2) {
     @Override
     void perform(FailoverSimulation world) {

@@ -37,6 +37,11 @@ final class SimulatedNode {
   private RoundTrip trip;
   private Position lastConfirmed = Position.NONE;
 
+  /** The connection on which this node opens windows, and its epoch; 0 if it has none. */
+  private int opener;
+
+  private long openerEpoch;
+
   /** The revision of the record that this node has applied. */
   int applied;
 
@@ -55,7 +60,9 @@ final class SimulatedNode {
   /** Delivers the answer to a probe, or begins the next one. */
   void probe(SimulatedServer server) {
     Sighting answer = answersUnderWay.remove(server.address);
-    if (answer instanceof Sighting.Answered it) {
+    if (answer instanceof Sighting.Answered it && !closesWindow(server, it.state())) {
+      sightings.put(server.address, new Sighting.Failed("it is away", Absence.BRIEF));
+    } else if (answer instanceof Sighting.Answered it) {
       sightings.put(
           server.address,
           new Sighting.Answered(
@@ -72,6 +79,20 @@ final class SimulatedNode {
           server.address,
           new Sighting.Failed("it is away", world.chance(0.3) ? Absence.LOST : Absence.BRIEF));
     }
+  }
+
+  /** The second exchange of a probe. Returns false if a restart has broken its connection. */
+  private boolean closesWindow(SimulatedServer server, ServerState read) {
+    boolean isNeeded =
+        read.replication() instanceof ServerState.Master || !server.window.allowsSync();
+    if (!world.hasWindows || !isNeeded || world.flaw == Flaw.PROBES_LEAVE_WINDOWS_OPEN) {
+      return true;
+    }
+    boolean isSameRun = server.isUp && read.run().equals(world.stateOf(server).run());
+    if (isSameRun) {
+      server.window.close();
+    }
+    return isSameRun;
   }
 
   void updateProof() {
@@ -266,6 +287,8 @@ final class SimulatedNode {
       case Step.Seal seal -> {
         if (world.flaw != Flaw.NOT_SEALED) {
           server.follow(null);
+          server.window.close();
+          server.syncIfAllowed();
         }
       }
       case Step.Follow follow -> {
@@ -288,6 +311,8 @@ final class SimulatedNode {
       case Step.Restart restart -> {
         if (world.flaw != Flaw.DISKS_NOT_LOADED) {
           world.restarts++;
+          server.window.close();
+          server.syncIfAllowed();
           server.crash();
         }
         return;
@@ -317,7 +342,10 @@ final class SimulatedNode {
     }
   }
 
-  /** A write, the script that raises the position, the wait for the replicas, and the proof. */
+  /**
+   * A write, the script that raises the position, the wait for the replicas, and the proof. The
+   * master's own node sends the first two in a window.
+   */
   private final class RoundTrip {
     private static final int PATIENCE = 12;
 
@@ -331,6 +359,7 @@ final class SimulatedNode {
     private int advance;
     private Position position;
     private boolean hasWaited;
+    private boolean isInWindow;
 
     RoundTrip(MasterRecord serving, OptionalLong trustedLinks) {
       this.serving = serving;
@@ -346,15 +375,66 @@ final class SimulatedNode {
         return isStored ? end() : ++steps < PATIENCE;
       }
       if (!world.reaches(SimulatedNode.this, master) || !master.isMaster) {
+        if (shown == null && openerEpoch == serving.epoch()) {
+          master.window.openLate(opener);
+          openerEpoch = 0;
+        }
         return false;
       }
       if (shown == null) {
-        demotions = master.demotions;
-        master.write(world.nextWrite(), master.memory.position());
-        shown = master.memory;
-        return true;
+        return mayOpen() ? writeInWindow() : write() && (isAdvanceLate() || advance());
+      }
+      if (isInWindow) {
+        return closeOwnWindow();
       }
       return demotions == master.demotions && (position == null ? advance() : awaitReplicas());
+    }
+
+    private boolean write() {
+      demotions = master.demotions;
+      master.write(world.nextWrite(), master.memory.position());
+      shown = master.memory;
+      return true;
+    }
+
+    /** Only windows make it matter whether two commands share a pass. */
+    private boolean isAdvanceLate() {
+      return !world.hasWindows || world.chance(0.5);
+    }
+
+    /** The round trip that prepares a connection does not use it yet. */
+    private boolean mayOpen() {
+      SimulatedNode own = world.nodes.get(world.servers.indexOf(master) % world.nodes.size());
+      if (!world.hasWindows || own != SimulatedNode.this || serving.majority() == 1) {
+        return false;
+      }
+      if (openerEpoch == serving.epoch()) {
+        return true;
+      }
+      opener = master.window.take();
+      openerEpoch = master.memory.position().epoch() == serving.epoch() ? serving.epoch() : 0;
+      return false;
+    }
+
+    /** The node may give up before the opening arrives, or die before it closes the window. */
+    private boolean writeInWindow() {
+      openerEpoch = 0;
+      if (!world.isHealing && world.chance(0.1)) {
+        master.window.openLate(opener);
+        return false;
+      }
+      isInWindow = master.window.open(opener, world.flaw);
+      return isInWindow && write() && advance() && (world.isHealing || world.chance(0.9));
+    }
+
+    private boolean closeOwnWindow() {
+      isInWindow = false;
+      if (demotions != master.demotions) {
+        return false;
+      }
+      master.window.close();
+      openerEpoch = serving.epoch();
+      return true;
     }
 
     private boolean advance() {
@@ -367,6 +447,9 @@ final class SimulatedNode {
       }
       advance = world.nextWrite();
       master.advance(advance, position, lastConfirmed);
+      if (world.flaw == Flaw.CLOSED_BEFORE_WAIT && !isInWindow) {
+        master.window.close();
+      }
       return true;
     }
 
@@ -380,6 +463,9 @@ final class SimulatedNode {
         return ++steps < PATIENCE;
       }
       hasWaited = true;
+      if (world.flaw != Flaw.OTHERS_LEAVE_WINDOWS_OPEN && world.flaw != Flaw.CLOSED_BEFORE_WAIT) {
+        master.window.close();
+      }
       boolean isCounted = trustedLinks.equals(OptionalLong.of(master.links));
       return !(isCounted || world.flaw == Flaw.COUNT_TRUSTED) || end();
     }

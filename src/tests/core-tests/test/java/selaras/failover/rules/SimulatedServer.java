@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import selaras.failover.Position;
 import selaras.failover.rules.ServerState.Persistence;
 
-/** A model of Redis with {@code appendfsync always}: its data, its disk and its replication. */
+/** A model of Redis with an append-only file: its data, its disk and its replication. */
 final class SimulatedServer {
   /**
    * A version of the data.
@@ -65,6 +65,7 @@ final class SimulatedServer {
   final Predicate<Ailment> has;
   final List<Link> replicas = new ArrayList<>();
   final List<Data> earlierDisks = new ArrayList<>();
+  final SimulatedWindow window = new SimulatedWindow(this);
   boolean isUp = true;
   long clockAheadMillis;
   boolean isMaster;
@@ -123,6 +124,9 @@ final class SimulatedServer {
   /** The latest versions of its disk since its last full copy, oldest first. */
   final Queue<Data> tail = new ArrayDeque<>();
 
+  /** Whether its file has writes that a power cut would lose. */
+  boolean isUnsynced;
+
   private boolean canContinueStream;
 
   SimulatedServer(String address, Predicate<Ailment> has) {
@@ -152,6 +156,7 @@ final class SimulatedServer {
         new Position(step.reign().epoch(), 0),
         step.recoveredEpoch(),
         new EpochHistory(epochs, memory.history().confirmed()));
+    syncIfAllowed();
   }
 
   private void write(int number, Position position, long recovered, EpochHistory history) {
@@ -164,13 +169,21 @@ final class SimulatedServer {
     memory = data;
     canContinueStream = true;
     trust = Trust.IN_MEMORY;
-    if (hasAppendOnlyFile) {
-      store(data);
+    isUnsynced = hasAppendOnlyFile;
+    if (!isMaster) { // a master's pass has further commands
+      syncIfAllowed();
     }
     replicas.stream().filter(it -> !it.isCopying).forEach(it -> it.stream.add(data));
   }
 
+  void syncIfAllowed() {
+    if (isUnsynced && hasAppendOnlyFile && window.allowsSync()) {
+      store(memory);
+    }
+  }
+
   private void store(Data data) {
+    isUnsynced = false;
     disk = data;
     verdict = Trust.VERIFIED;
     isSick = false;
@@ -188,6 +201,7 @@ final class SimulatedServer {
   }
 
   void promote() {
+    window.dismissOpener();
     if (!isMaster) {
       follow(null);
       dropReplicas();
@@ -295,6 +309,8 @@ final class SimulatedServer {
     dropReplicas();
     isMaster = wasMaster;
     isUp = false;
+    isUnsynced = false;
+    window.crash();
     firstHold = ++hold + 1;
   }
 
