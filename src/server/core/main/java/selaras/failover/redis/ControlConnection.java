@@ -16,8 +16,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import selaras.failover.node.ServerAccess.UnreachableException;
 import selaras.failover.rules.Sighting.Absence;
-import selaras.store.redis.ControlChannel;
 import selaras.store.redis.sockets.RedisSockets;
+import selaras.store.redis.window.ControlChannel;
 
 /** One connection to a server, which is never opened again. Not thread-safe. */
 final class ControlConnection implements ControlChannel, AutoCloseable {

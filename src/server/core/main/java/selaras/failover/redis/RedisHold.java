@@ -8,7 +8,7 @@ import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Step;
 import selaras.store.redis.LuaScript;
 import selaras.store.redis.RedisStore;
-import selaras.store.redis.SyncWindow;
+import selaras.store.redis.window.FsyncWindow;
 
 /** The connection by which the leader steers a server. Taking it closes all earlier ones. */
 final class RedisHold implements ServerAccess.Hold {
@@ -56,7 +56,7 @@ final class RedisHold implements ServerAccess.Hold {
   /** Subscribers would wait for messages here until they miss their heartbeats. */
   private List<List<String>> seal() {
     connection.ask("REPLICAOF", "127.0.0.1", NO_PORT);
-    SyncWindow.end(connection);
+    FsyncWindow.end(connection);
     return List.of(List.of("CLIENT", "KILL", "TYPE", "pubsub"));
   }
 
@@ -66,7 +66,7 @@ final class RedisHold implements ServerAccess.Hold {
    * memory limit.
    */
   private List<List<String>> promote(Step.Promote step) {
-    SyncWindow.dismissOpener(connection);
+    FsyncWindow.dismissOpener(connection);
     return List.of(
         List.of("MULTI"),
         List.of("REPLICAOF", "NO", "ONE"),

@@ -19,7 +19,7 @@ import selaras.failover.rules.ServerVersion.Product;
 import selaras.store.ClusterClock;
 import selaras.store.redis.RedisStore;
 import selaras.store.redis.ServerInfo;
-import selaras.store.redis.SyncWindow;
+import selaras.store.redis.window.FsyncWindow;
 
 /**
  * Reads the state of a server.
@@ -70,7 +70,7 @@ final class RedisProbe implements ServerAccess.Probe {
               "appendonly",
               "appendfsync",
               "no-appendfsync-on-rewrite",
-              SyncWindow.REWRITE_SIZE,
+              FsyncWindow.REWRITE_SIZE,
               CopyGuard.SETTING,
               Origins.VERDICT_SETTING),
           List.of("CLIENT", "INFO"),
@@ -147,15 +147,15 @@ final class RedisProbe implements ServerAccess.Probe {
 
   /**
    * Syncs the position that was read, and corrects the settings that were read during a {@link
-   * SyncWindow}. A master that showed none may have opened one later in the same pass.
+   * FsyncWindow}. A master that showed none may have opened one later in the same pass.
    */
   private void closeWindow(ServerInfo info, Map<Object, Object> settings) {
-    long rewriteSize = number(settings.get(SyncWindow.REWRITE_SIZE));
-    if (SyncWindow.isSuspended(rewriteSize)) {
-      connection.send(List.of(SyncWindow.closeAndResume(rewriteSize)));
+    long rewriteSize = number(settings.get(FsyncWindow.REWRITE_SIZE));
+    if (FsyncWindow.isSuspended(rewriteSize)) {
+      connection.send(List.of(FsyncWindow.closeAndResume(rewriteSize)));
       settings.put("appendfsync", "always");
     } else if (info.is("role", "master") && "always".equals(settings.get("appendfsync"))) {
-      connection.send(List.of(SyncWindow.CLOSE));
+      connection.send(List.of(FsyncWindow.CLOSE));
     }
   }
 

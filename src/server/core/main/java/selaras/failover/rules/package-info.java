@@ -28,7 +28,8 @@
  *       majority of the voters has that position on disk ({@link
  *       selaras.failover.rules.MajorityProof}). That holds for reads too, since they may show a
  *       change that no majority has yet. The master is always part of that majority, although it
- *       may sync at the same time as the replicas; {@code selaras.store.redis.SyncWindow} says why.
+ *       may sync at the same time as the replicas; {@code selaras.store.redis.window.FsyncWindow}
+ *       says why.
  *   <li>A server starts sealed, so a master that has lost data cannot pass the loss on.
  *   <li>A majority is sealed before its positions count. One of its servers has each acknowledged
  *       change, and the old master can gather no majority for another one.

@@ -8,6 +8,7 @@ import redis.clients.jedis.HostAndPort;
 import selaras.store.ElectedMaster;
 import selaras.store.StoreWarning;
 import selaras.store.SyncOverlap;
+import selaras.store.redis.window.WindowOpener;
 import selaras.store.retry.SuccessorWait;
 
 /**
@@ -108,7 +109,8 @@ final class ElectedServers<E extends ElectedMaster.EpochRecord> implements Serve
     }
     return Optional.of(
         new WindowOpener(
-            serving.epoch(),
+            server ->
+                ("" + serving.epoch()).equals(server.ask("HGET", RedisStore.POSITION_KEY, "epoch")),
             () -> connections.openOnce(HostAndPort.from(own)),
             () ->
                 serving.majority() > 1

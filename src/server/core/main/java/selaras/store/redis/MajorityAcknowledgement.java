@@ -17,11 +17,13 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 import selaras.store.ElectedMaster;
+import selaras.store.redis.window.FsyncWindow;
+import selaras.store.redis.window.WindowOpener;
 
 /**
  * Accepts the replies of the master of one epoch only if a majority of the voters has on disk all
  * that the master had written by then. Each round trip raises the position, waits for the replicas,
- * closes any {@link SyncWindow}, and reads how many links the master has had. {@link
+ * closes any {@link FsyncWindow}, and reads how many links the master has had. {@link
  * selaras.failover.rules.MajorityProof} says when that is enough, and when the replicas themselves
  * are asked.
  */
@@ -29,7 +31,7 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
     implements Acknowledgement {
   private static final LuaScript ADVANCE = LuaScript.load("store/advance").alsoWhenFull();
   private static final CommandArguments STATS = new CommandArguments(Command.INFO).add("stats");
-  private static final CommandArguments CLOSE = WindowOpener.command(SyncWindow.CLOSE);
+  private static final CommandArguments CLOSE = WindowOpener.command(FsyncWindow.CLOSE);
   private static final CommandArguments EVENTS = new CommandArguments(Command.CLIENT).add("INFO");
   private static final Pattern BACKED_UP = Pattern.compile(" events=r?w");
 

@@ -28,6 +28,7 @@ import selaras.store.SyncOverlap;
 import selaras.store.redis.RoundTrip.Poll;
 import selaras.store.redis.RoundTrip.Sending;
 import selaras.store.redis.time.ClockCheck;
+import selaras.store.redis.window.WindowOpener;
 import selaras.store.scheduling.Flow;
 
 /**

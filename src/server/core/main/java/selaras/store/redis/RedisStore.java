@@ -36,6 +36,7 @@ import selaras.store.TripsFile;
 import selaras.store.outage.Sweep;
 import selaras.store.redis.outage.OutageTracker;
 import selaras.store.redis.time.ClockCheck;
+import selaras.store.redis.window.FsyncWindow;
 
 /**
  * The client of Redis, for each kind of deployment. Transient failures are {@link
@@ -116,7 +117,7 @@ public final class RedisStore implements Store, AutoCloseable {
   }
 
   /**
-   * Lets this node open {@linkplain SyncWindow windows} on its own server.
+   * Lets this node open {@linkplain FsyncWindow windows} on its own server.
    *
    * @param areAllUpgraded whether all members close windows; must not block
    */

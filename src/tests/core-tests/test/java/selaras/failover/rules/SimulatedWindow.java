@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * The {@code appendfsync} setting of a simulated server; see {@link
- * selaras.store.redis.SyncWindow}. Each tick is one pass of the server's event loop, and the
- * replies of a tick count from its end.
+ * selaras.store.redis.window.FsyncWindow}. Each tick is one pass of the server's event loop, and
+ * the replies of a tick count from its end.
  */
 final class SimulatedWindow {
   private final SimulatedServer server;

@@ -28,12 +28,14 @@ import selaras.failover.rules.ServerState;
 import selaras.failover.rules.Step;
 import selaras.store.StoreUnavailableException;
 import selaras.store.SyncOverlap;
+import selaras.store.redis.window.ControlChannel;
+import selaras.store.redis.window.FsyncWindow;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 import selaras.testing.Processes;
 import selaras.testing.cluster.Hardware.Syncs;
 
-/** Checks the argument in {@link SyncWindow} against one server program. */
+/** Checks the argument in {@link FsyncWindow} against one server program. */
 abstract class SyncWindowCases {
   /** An operator's own value. */
   private static final long REWRITE_SIZE = 123_456_789;
@@ -59,7 +61,7 @@ abstract class SyncWindowCases {
     world = new WindowServers(List.of(program), home);
     world.replicate();
     master = world.connect(MASTER);
-    master.configSet(SyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
+    master.configSet(FsyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
   }
 
   @AfterEach
@@ -149,7 +151,7 @@ abstract class SyncWindowCases {
     dieInWindow();
     setSyncs(Syncs.HANGING, MASTER);
 
-    assertThat(channel(master).send(List.of(SyncWindow.CLOSE, SyncWindow.open(REWRITE_SIZE))))
+    assertThat(channel(master).send(List.of(FsyncWindow.CLOSE, FsyncWindow.open(REWRITE_SIZE))))
         .containsExactly("OK", "OK");
   }
 
@@ -185,7 +187,7 @@ abstract class SyncWindowCases {
     RedisStore node = world.opener();
     String server = world.address(MASTER);
     try (var hold = world.access().hold(server)) {
-      channel(master).send(List.of(SyncWindow.open(REWRITE_SIZE), bigWrite()));
+      channel(master).send(List.of(FsyncWindow.open(REWRITE_SIZE), bigWrite()));
       setSyncs(Syncs.HANGING, MASTER);
 
       ServerState vote = assertWaitsForDisks(world.start(() -> hold.take(new Step.Seal(server))));
@@ -195,7 +197,7 @@ abstract class SyncWindowCases {
     long openings = world.windows();
     assertThatThrownBy(() -> node.scripts().runAndWait(COUNT))
         .isInstanceOf(StoreUnavailableException.class);
-    assertThatThrownBy(() -> SyncWindow.take(channel(world.connect(MASTER))))
+    assertThatThrownBy(() -> FsyncWindow.take(channel(world.connect(MASTER))))
         .hasMessageContaining("READONLY");
     assertThat(world.windows()).isEqualTo(openings);
     assertAtRest();
@@ -226,18 +228,18 @@ abstract class SyncWindowCases {
   void automaticRewrite_waitsForTheEndOfAWindow() {
     long before = rewrites();
     channel(master)
-        .send(List.of(List.of("MULTI"), SyncWindow.open(1), bigWrite(), List.of("EXEC")));
+        .send(List.of(List.of("MULTI"), FsyncWindow.open(1), bigWrite(), List.of("EXEC")));
     Pause.of(A_WHILE);
     assertThat(rewrites()).isEqualTo(before);
 
-    channel(master).send(List.of(SyncWindow.closeAndResume(1)));
+    channel(master).send(List.of(FsyncWindow.closeAndResume(1)));
 
     Eventually.holds("it rewrites", () -> rewrites() > before);
   }
 
   @Test
   void automaticRewrites_happenBetweenWindows_andWindowsStillSyncAfterThem() {
-    master.configSet(Map.of(SyncWindow.REWRITE_SIZE, "1", "auto-aof-rewrite-percentage", "1"));
+    master.configSet(Map.of(FsyncWindow.REWRITE_SIZE, "1", "auto-aof-rewrite-percentage", "1"));
     RedisStore node = world.opener();
     long before = rewrites();
     var isDone = new AtomicBoolean();
@@ -252,7 +254,7 @@ abstract class SyncWindowCases {
     Eventually.holds("it rewrites", () -> rewrites() >= before + 2 || load.isDone());
     isDone.set(true);
     load.join();
-    master.configSet(SyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
+    master.configSet(FsyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
     Eventually.holds("the rewrite has ended", () -> WindowServers.hasNoRewrite(master));
 
     setSyncs(Syncs.HANGING, MASTER);
@@ -270,7 +272,7 @@ abstract class SyncWindowCases {
     assertThatThrownBy(master::bgrewriteaof).hasMessageStartingWith("NOPERM");
     assertThatThrownBy(operator::bgrewriteaof).hasMessageStartingWith("NOPERM");
 
-    SyncWindow.rewrite(channel(master));
+    FsyncWindow.rewrite(channel(master));
 
     assertThat(rewrites()).isEqualTo(before + 1);
     world.call(node).exceptionally(unknown -> 0).join();
@@ -365,22 +367,22 @@ abstract class SyncWindowCases {
   }
 
   private void assertAtRest() {
-    assertThat(master.configGet("appendfsync", SyncWindow.REWRITE_SIZE))
+    assertThat(master.configGet("appendfsync", FsyncWindow.REWRITE_SIZE))
         .containsEntry("appendfsync", "always")
-        .containsEntry(SyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
+        .containsEntry(FsyncWindow.REWRITE_SIZE, "" + REWRITE_SIZE);
   }
 
   private void dieInWindow() {
     try (Jedis opener = world.connect(MASTER)) {
-      SyncWindow.take(channel(opener));
-      channel(opener).send(List.of(SyncWindow.open(REWRITE_SIZE), bigWrite()));
+      FsyncWindow.take(channel(opener));
+      channel(opener).send(List.of(FsyncWindow.open(REWRITE_SIZE), bigWrite()));
     }
   }
 
   private ControlChannel takeAndQueueOpening() {
     ControlChannel opener = channel(world.connect(MASTER));
-    SyncWindow.take(opener);
-    opener.send(List.of(List.of("MULTI"), SyncWindow.open(REWRITE_SIZE), bigWrite()));
+    FsyncWindow.take(opener);
+    opener.send(List.of(List.of("MULTI"), FsyncWindow.open(REWRITE_SIZE), bigWrite()));
     return opener;
   }
 

@@ -9,9 +9,9 @@ import redis.clients.jedis.Jedis;
 import selaras.aof.KeeperMailbox;
 import selaras.damage.Damages;
 import selaras.damage.Evidence;
-import selaras.store.redis.ControlChannel;
 import selaras.store.redis.ServerInfo;
-import selaras.store.redis.SyncWindow;
+import selaras.store.redis.window.ControlChannel;
+import selaras.store.redis.window.FsyncWindow;
 
 /** Reports the damage that the keeper of Redis's checksums finds, and has Redis repair it. */
 public final class KeeperLink {
@@ -46,7 +46,7 @@ public final class KeeperLink {
         nextRewrite = now;
       } else if (now - nextRewrite >= 0 && info.is("aof_rewrite_in_progress", "0")) {
         nextRewrite = now + REWRITE_PAUSE.toNanos();
-        SyncWindow.rewrite(ControlChannel.on(redis.getConnection()));
+        FsyncWindow.rewrite(ControlChannel.on(redis.getConnection()));
       }
       mailbox.reportIfEmptied(witness);
       int count = servers.getAsInt();

@@ -16,8 +16,8 @@ import selaras.async.Task;
 import selaras.store.StoreWarning;
 import selaras.store.redis.RedisSettings;
 import selaras.store.redis.ServerInfo;
-import selaras.store.redis.SyncWindow;
 import selaras.store.redis.sockets.RedisSockets;
+import selaras.store.redis.window.FsyncWindow;
 
 /**
  * Warns while the disk of this node's server is too small, and runs the {@link KeeperLink}. The
@@ -87,7 +87,7 @@ public final class OwnDiskWatch implements AutoCloseable {
       connection = new Jedis(new RedisSockets(HostAndPort.from(own), config), config);
     }
     Map<String, String> settings =
-        connection.configGet("dir", "appenddirname", SyncWindow.REWRITE_SIZE);
+        connection.configGet("dir", "appenddirname", FsyncWindow.REWRITE_SIZE);
     ServerInfo info = ServerInfo.parse(connection.info());
     if (info.is("aof_enabled", "1") && info.is("loading", "0")) {
       latest =
@@ -98,7 +98,7 @@ public final class OwnDiskWatch implements AutoCloseable {
                   - info.number("used_memory_startup")
                   - info.number("mem_total_replication_buffers"),
               info.number("maxmemory"),
-              SyncWindow.configured(Long.parseLong(settings.get(SyncWindow.REWRITE_SIZE))));
+              FsyncWindow.configured(Long.parseLong(settings.get(FsyncWindow.REWRITE_SIZE))));
       directory = Optional.of(latest.files()).filter(Files::isDirectory).map(Path::getParent);
       keeper.serve(Path.of(settings.get("dir")), info, connection);
     }

@@ -1,5 +1,6 @@
-package selaras.store.redis;
+package selaras.store.redis.window;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import redis.clients.jedis.CommandArguments;
@@ -19,27 +21,29 @@ import redis.clients.jedis.util.SafeEncoder;
 import selaras.store.SyncOverlap;
 
 /**
- * The one connection on which the master's own node opens {@linkplain SyncWindow windows}. One
+ * The one connection on which the master's own node opens {@linkplain FsyncWindow windows}. One
  * round trip at a time borrows it. The others do not wait for it, and sync in the ordinary way.
  *
  * <p>Thread-safe. One object serves one epoch. After any failure, the connection is replaced in the
  * background.
  */
-final class WindowOpener implements AutoCloseable {
+public final class WindowOpener implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(WindowOpener.class.getName());
 
   /** The releases on which {@code SyncWindowCases} pass. Redis 7.0.10 does not sync on closing. */
   private static final Pattern TESTED_REDIS =
-      Pattern.compile("7\\.0\\.(1[5-9]|[2-9]\\d)|(7\\.2|7\\.4|8\\.6|8\\.8)\\.\\d{1,2}");
+      Pattern.compile(
+          "(?m)^redis_version:(7\\.0\\.(1[5-9]|[2-9]\\d)|(7\\.[24]|8\\.[68])\\.\\d{1,2})$");
 
-  private static final Pattern TESTED_VALKEY = Pattern.compile("9\\.[01]\\.\\d{1,2}");
+  private static final Pattern TESTED_VALKEY =
+      Pattern.compile("(?m)^valkey_version:9\\.[01]\\.\\d{1,2}$");
 
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final CommandArguments READ_REWRITE_SIZE =
-      command(List.of("CONFIG", "GET", SyncWindow.REWRITE_SIZE));
-  private static final CommandArguments ONLY_ON_A_MASTER = command(SyncWindow.ONLY_ON_A_MASTER);
+      command(List.of("CONFIG", "GET", FsyncWindow.REWRITE_SIZE));
+  private static final CommandArguments ONLY_ON_A_MASTER = command(FsyncWindow.ONLY_ON_A_MASTER);
 
-  private final long epoch;
+  private final Predicate<ControlChannel> hasEpoch;
   private final Supplier<Connection> connect;
   private final Supplier<SyncOverlap> permission;
   private final Semaphore turn = new Semaphore(1);
@@ -52,22 +56,26 @@ final class WindowOpener implements AutoCloseable {
   private long usedAt = System.nanoTime() - PAUSE_NANOS;
 
   /**
+   * @param hasEpoch asks whether the data are still of the epoch that this object serves
    * @param connect opens a connection that never reconnects by itself
    * @param permission returns {@code ON}, or why the cluster allows no windows now; never blocks
    */
-  WindowOpener(long epoch, Supplier<Connection> connect, Supplier<SyncOverlap> permission) {
-    this.epoch = epoch;
+  public WindowOpener(
+      Predicate<ControlChannel> hasEpoch,
+      Supplier<Connection> connect,
+      Supplier<SyncOverlap> permission) {
+    this.hasEpoch = hasEpoch;
     this.connect = connect;
     this.permission = permission;
   }
 
-  static CommandArguments command(List<String> words) {
+  public static CommandArguments command(List<String> words) {
     return new CommandArguments(Command.valueOf(words.getFirst()))
         .addObjects(words.subList(1, words.size()));
   }
 
   /** Never blocks. */
-  SyncOverlap state() {
+  public SyncOverlap state() {
     SyncOverlap allowed = permission.get();
     if (allowed == SyncOverlap.ON && state == SyncOverlap.PENDING && turn.tryAcquire()) {
       prepareIfDue();
@@ -76,7 +84,7 @@ final class WindowOpener implements AutoCloseable {
   }
 
   /** Makes a round trip on the connection, or returns empty at once if that is not free. */
-  Optional<List<Object>> lend(Function<Connection, List<Object>> trip) {
+  public Optional<List<Object>> lend(Function<Connection, List<Object>> trip) {
     if (state() != SyncOverlap.ON || !turn.tryAcquire()) {
       return Optional.empty();
     }
@@ -97,9 +105,8 @@ final class WindowOpener implements AutoCloseable {
     try {
       return System.nanoTime() - usedAt < PAUSE_NANOS || connection.ping();
     } catch (JedisException e) {
-      if (e instanceof JedisConnectionException silence
-          && e.getCause() instanceof SocketTimeoutException) {
-        throw new RedisServer.NotConnectedException(silence);
+      if (e.getCause() instanceof SocketTimeoutException) {
+        throw e; // the call would otherwise wait for a second timeout
       }
       disconnect();
       return false;
@@ -113,14 +120,14 @@ final class WindowOpener implements AutoCloseable {
    * @param scripts the number of leading commands that are scripts
    * @return the reply to each command
    */
-  List<Object> overlap(
+  public List<Object> overlap(
       List<CommandArguments> all,
       int scripts,
       Function<List<CommandArguments>, List<Object>> exchange) {
     List<CommandArguments> opening = new ArrayList<>();
     opening.add(new CommandArguments(Command.MULTI));
     opening.addAll(List.of(READ_REWRITE_SIZE, ONLY_ON_A_MASTER));
-    opening.add(command(SyncWindow.open(rewriteSize)));
+    opening.add(command(FsyncWindow.open(rewriteSize)));
     opening.addAll(all.subList(0, scripts));
     opening.add(new CommandArguments(Command.EXEC));
     List<Object> queued = exchange.apply(opening);
@@ -130,7 +137,7 @@ final class WindowOpener implements AutoCloseable {
     }
     rewriteSize = number(results.getFirst());
     List<CommandArguments> closing = new ArrayList<>(all.subList(scripts, all.size()));
-    closing.addFirst(command(SyncWindow.closeAndResume(rewriteSize)));
+    closing.addFirst(command(FsyncWindow.closeAndResume(rewriteSize)));
     List<Object> closed = exchange.apply(closing);
     requireDone(closed.getFirst());
     List<Object> replies =
@@ -177,32 +184,32 @@ final class WindowOpener implements AutoCloseable {
   }
 
   private SyncOverlap take(ControlChannel server) {
-    if (!isTested(ServerInfo.parse((String) server.ask("INFO", "server")))
+    if (!isTested((String) server.ask("INFO", "server"))
         || !server.setting("io-threads").equals("1")) {
       return SyncOverlap.UNTESTED_SERVER;
     }
-    SyncWindow.take(server);
-    rewriteSize = Long.parseLong(server.setting(SyncWindow.REWRITE_SIZE));
-    ServerInfo files = ServerInfo.parse((String) server.ask("INFO", "persistence"));
+    FsyncWindow.take(server);
+    rewriteSize = Long.parseLong(server.setting(FsyncWindow.REWRITE_SIZE));
+    String files = (String) server.ask("INFO", "persistence");
     boolean isFit =
-        files.is("aof_enabled", "1")
-            && files.is("aof_rewrite_scheduled", "0")
-            && ("" + epoch).equals(server.ask("HGET", RedisStore.POSITION_KEY, "epoch"));
+        files.contains("\naof_enabled:1")
+            && files.contains("\naof_rewrite_scheduled:0")
+            && hasEpoch.test(server);
     return isFit ? SyncOverlap.ON : SyncOverlap.PENDING;
   }
 
   /** Valkey also names the version of Redis from which it has come. */
-  static boolean isTested(ServerInfo server) {
-    return server
-        .text("valkey_version")
-        .map(TESTED_VALKEY::matcher)
-        .orElseGet(() -> TESTED_REDIS.matcher(server.text("redis_version").orElse("")))
-        .matches();
+  static boolean isTested(String info) {
+    return (info.contains("valkey_version:") ? TESTED_VALKEY : TESTED_REDIS).matcher(info).find();
   }
 
   private void disconnect() {
     if (connection != null) {
-      BoundedWrites.close(connection);
+      try {
+        connection.forceDisconnect();
+      } catch (IOException | JedisException e) {
+        LOG.log(Level.DEBUG, "a connection to Redis was not closed", e);
+      }
       connection = null;
     }
     state = SyncOverlap.PENDING;

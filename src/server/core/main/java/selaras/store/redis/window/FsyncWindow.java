@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.window;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.List;
  *       does the same, since the new epoch may have no opener.
  *   <li><b>So the reply to any closing proves the sync of all earlier passes.</b> Its pass either
  *       ends with a sync, or opens a window, which by the first rule follows one.
- *   <li><b>Every round trip of every node closes after its {@code WAIT}</b> ({@link
+ *   <li><b>Every round trip of every node closes after its {@code WAIT}</b> ({@code
  *       MajorityAcknowledgement}). That is a later pass than its writes, since a replica has
  *       acknowledged them. A master without replicas gets no windows, and neither does one whose
  *       cluster has a node of an earlier release. Nobody depends on the opener staying alive.
@@ -49,7 +49,7 @@ import java.util.List;
  * <p>{@code SyncWindowCases} checks Redis's part of this on each version that gets windows, and the
  * failover simulation breaks each rule in turn.
  */
-public final class SyncWindow {
+public final class FsyncWindow {
   /** A window adds {@link #SUSPENDED} to this setting, so the operator's value is never lost. */
   public static final String REWRITE_SIZE = "auto-aof-rewrite-min-size";
 
@@ -60,9 +60,9 @@ public final class SyncWindow {
   public static final List<String> CLOSE = List.of("CONFIG", "SET", "appendfsync", "always");
 
   /** Changes nothing, but makes a replica refuse the transaction that contains it. */
-  static final List<String> ONLY_ON_A_MASTER = List.of("HDEL", RedisStore.POSITION_KEY, "");
+  static final List<String> ONLY_ON_A_MASTER = List.of("HDEL", "selaras:window", "");
 
-  private SyncWindow() {}
+  private FsyncWindow() {}
 
   /** Returns whether a value of {@link #REWRITE_SIZE} shows a window that may still be open. */
   public static boolean isSuspended(long rewriteSize) {
@@ -74,7 +74,7 @@ public final class SyncWindow {
     return rewriteSize & ~SUSPENDED;
   }
 
-  static List<String> open(long rewriteSize) {
+  public static List<String> open(long rewriteSize) {
     return settings("no", rewriteSize | SUSPENDED);
   }
 
@@ -88,7 +88,7 @@ public final class SyncWindow {
   }
 
   /** Makes this connection the only one that may open windows, and syncs what another has left. */
-  static void take(ControlChannel server) {
+  public static void take(ControlChannel server) {
     server.takeName(OPENER);
     List<List<String>> commands = new ArrayList<>();
     commands.add(List.of("MULTI"));
@@ -98,7 +98,7 @@ public final class SyncWindow {
       commands.add(List.of("ACL", "SETUSER", (String) user, "-bgrewriteaof"));
     }
     commands.add(List.of("EXEC"));
-    ((List<?>) server.send(commands).getLast()).forEach(RedisServer::requireSuccess);
+    ((List<?>) server.send(commands).getLast()).forEach(ControlChannel::requireSuccess);
   }
 
   /** Ends the connection of any opener. */

@@ -1,4 +1,4 @@
-package selaras.store.redis;
+package selaras.store.redis.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,8 +21,8 @@ final class WindowOpenerTest {
     "'', , false"
   })
   void windows_areOnlyForTestedVersions(String redis, String valkey, boolean isTested) {
-    String info = "redis_version:" + redis + (valkey == null ? "" : "\nvalkey_version:" + valkey);
+    String info = "redis_version:" + redis + (valkey == null ? "" : "\r\nvalkey_version:" + valkey);
 
-    assertThat(WindowOpener.isTested(ServerInfo.parse(info))).isEqualTo(isTested);
+    assertThat(WindowOpener.isTested(info + "\r\n")).isEqualTo(isTested);
   }
 }

@@ -1,9 +1,10 @@
-package selaras.store.redis;
+package selaras.store.redis.window;
 
 import java.util.List;
 import java.util.regex.Pattern;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** Sends administrative commands to a server, all on one connection. */
@@ -22,9 +23,17 @@ public interface ControlChannel {
             words.subList(1, words.size()).toArray(String[]::new));
       }
       return connection.getMany(commands.size()).stream()
-          .map(reply -> SafeEncoder.encodeObject(RedisServer.requireSuccess(reply)))
+          .map(reply -> SafeEncoder.encodeObject(requireSuccess(reply)))
           .toList();
     };
+  }
+
+  /** Returns a reply, or throws it if it is an error. */
+  static Object requireSuccess(Object reply) {
+    if (reply instanceof JedisDataException error) {
+      throw error;
+    }
+    return reply;
   }
 
   default Object ask(String... words) {
