@@ -111,8 +111,13 @@ final class RedisHold implements ServerAccess.Hold {
         List.of("EXEC"));
   }
 
-  /** In a transaction, a rewrite that runs already does not fail the step. */
-  private static List<List<String>> rewriteDisk() {
+  /**
+   * In a transaction, a rewrite that runs already does not fail the step. The server gets no new
+   * opener meanwhile, since its rewrite is scheduled.
+   */
+  private List<List<String>> rewriteDisk() {
+    FsyncWindow.dismissOpener(connection);
+    FsyncWindow.end(connection);
     return List.of(List.of("MULTI"), List.of("BGREWRITEAOF"), List.of("EXEC"));
   }
 
@@ -122,7 +127,8 @@ final class RedisHold implements ServerAccess.Hold {
    * file off ends a rewrite of the old data, and {@code BGREWRITEAOF} ends the pause that Redis
    * makes after failed rewrites.
    */
-  private static List<List<String>> emptyDisk() {
+  private List<List<String>> emptyDisk() {
+    FsyncWindow.dismissOpener(connection); // a writable replica would not refuse a late opening
     return List.of(
         List.of("CONFIG", "SET", "replica-read-only", "no"),
         List.of("MULTI"),

@@ -30,6 +30,7 @@ import java.util.List;
  *       one's sync to a background thread. The opening suspends automatic rewrites, and only a
  *       closing resumes them. The opener denies {@code BGREWRITEAOF} to all users, and then checks
  *       that none is scheduled. Whoever needs a rewrite seals the server or displaces the opener.
+ *       This assumes that no operator changes that setting or the permissions of a running master.
  * </ol>
  *
  * <p>A write that fails in a window, as on a full disk, stays in Redis's buffer. The closing then
