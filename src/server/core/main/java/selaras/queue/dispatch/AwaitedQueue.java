@@ -17,7 +17,7 @@ final class AwaitedQueue {
   int places;
 
   /** When a rate limit or a delay lets it deliver again, or null. */
-  Deadlines.Deadline wake;
+  Timeline.Deadline wake;
 
   /** The reasons for which messages may be on their way back. */
   private int holds;

@@ -26,21 +26,21 @@ final class DispatchState {
   static final Duration GRACE = Duration.ofSeconds(2);
 
   private final List<Effect> effects = new ArrayList<>();
-  private final Deadlines deadlines = new Deadlines();
+  private final Timeline timeline = new Timeline();
   private final SequencedSet<Pool> pools = new LinkedHashSet<>();
   private final SequencedSet<Pool> changed = new LinkedHashSet<>();
+  private final AwaitedQueues queues;
   private final Turns turns;
   private boolean isStopped;
-  private long now;
 
   DispatchState(DispatchLimits limits) {
-    this.turns = new Turns(limits, deadlines, effects::add, changed::add);
+    this.queues = new AwaitedQueues(limits, timeline, effects::add, changed::add);
+    this.turns = new Turns(limits, timeline, queues, effects::add, changed::add);
   }
 
   /** Begins an event. The time never goes back. */
   void begin(long nanos) {
-    now = nanos;
-    turns.begin(nanos);
+    timeline.advanceTo(nanos);
   }
 
   /** Applies the rules until nothing changes, and returns what has to be done. */
@@ -55,17 +55,26 @@ final class DispatchState {
     return all;
   }
 
-  /** Returns the events that concern queues rather than pools. */
+  /** Takes the events that concern queues: notifications, checks and hand-backs. */
+  AwaitedQueues queues() {
+    return queues;
+  }
+
+  AwaitedQueues.Check beginCheck() {
+    return queues.beginCheck(turns::canLease);
+  }
+
+  /** Takes the events that concern leases: sends, and released bytes. */
   Turns turns() {
     return turns;
   }
 
   long nextDeadline() {
-    return deadlines.next();
+    return timeline.next();
   }
 
   void runDeadlines() {
-    deadlines.runDue(now);
+    timeline.runDue();
   }
 
   /** Notes that an event concerns a pool, which may be its first. */
@@ -82,7 +91,7 @@ final class DispatchState {
     if (grant.number() > pool.latestNumber && !pool.isClosing) {
       pool.latestNumber = grant.number();
       supersede(pool);
-      pool.next = new OpenGrant(grant, now, turns.event());
+      pool.next = new OpenGrant(grant, timeline.now(), timeline.event());
     } else if (pool.open != null && pool.open.grant.number() == grant.number()) {
       pool.open.raise(grant.max());
     }
@@ -139,7 +148,7 @@ final class DispatchState {
   }
 
   boolean isQuiet() {
-    return pools.isEmpty() && !turns.isAnyHeld();
+    return pools.isEmpty() && !queues.isAnyHeld();
   }
 
   void leased(LeaseCall lease, List<Delivery> found) {
@@ -257,13 +266,13 @@ final class DispatchState {
       turns.release(List.of(lease.claim));
       // under a request ID, they stay leased for the client, which may repeat its request
       if (lease.command.requestId().isEmpty()) {
-        turns.handBack(lease.queue(), lease.deliveries);
+        queues.handBack(lease.queue(), lease.deliveries);
       }
     } else if (!lease.deliveries.isEmpty()) {
       open.add(lease);
     }
     if (lease.holdsQueue) {
-      turns.endHold(lease.queue());
+      queues.endHold(lease.queue());
     }
   }
 
@@ -281,7 +290,7 @@ final class DispatchState {
       if (pool.wants(member) && member.mustLook) {
         isCertain = false;
       } else if (pool.wants(member) && !member.line.wasEmptyAfter(open.arrivedEvent)) {
-        turns.verify(member);
+        queues.verify(member);
         isCertain = false;
       }
     }
@@ -302,17 +311,17 @@ final class DispatchState {
       pool.members.forEach(it -> it.mustLook |= pool.wants(it));
     }
     long end = open.arrivedNanos + open.grant.waitAtMost().toNanos();
-    if (end <= now) {
+    if (end <= timeline.now()) {
       becomeOverdue(pool, open);
     } else {
-      open.deadline = deadlines.at(end, () -> becomeOverdue(pool, open));
+      open.deadline = timeline.at(end, () -> becomeOverdue(pool, open));
     }
   }
 
   private void becomeOverdue(Pool pool, OpenGrant open) {
     open.isOverdue = true;
     open.isCut |= open.grant.certainty() == Certainty.TRUSTING;
-    open.deadline = deadlines.at(now + GRACE.toNanos(), () -> giveUp(pool, open));
+    open.deadline = timeline.at(timeline.now() + GRACE.toNanos(), () -> giveUp(pool, open));
     changed.add(pool);
   }
 
@@ -324,7 +333,7 @@ final class DispatchState {
 
   private void finishGrant(Pool pool, OpenGrant open) {
     pool.open = null;
-    deadlines.cancel(open.deadline);
+    timeline.cancel(open.deadline);
     // a consumer that asks for the state of the queue now must not be told that it is empty
     if (open.hasGivenUp && !open.hasResponses() && open.grant.waitAtMost().isZero()) {
       pool.members.stream()

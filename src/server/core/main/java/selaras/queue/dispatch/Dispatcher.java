@@ -48,7 +48,7 @@ public final class Dispatcher implements AutoCloseable {
   /** The queues that the latest regular check finds empty. Only the timer uses this field. */
   private CompletableFuture<Set<String>> checked = new CompletableFuture<>();
 
-  private long alarmAt = Deadlines.NEVER;
+  private long alarmAt = Timeline.NEVER;
   private Future<?> alarm;
 
   /** What the thread of an event may do besides changing the state. */
@@ -135,12 +135,12 @@ public final class Dispatcher implements AutoCloseable {
    * @param message the id of a new message that it names, or an empty text
    */
   public void messagesReady(String queue, String message) {
-    apply(Duty.NOTHING, () -> state.turns().ready(queue, message));
+    apply(Duty.NOTHING, () -> state.queues().ready(queue, message));
   }
 
   /** Takes a notification that a rate limit, a hold or a delay ends after this time. */
   public void messagesReadyIn(String queue, Duration time) {
-    apply(Duty.NOTHING, () -> state.turns().readyIn(queue, time));
+    apply(Duty.NOTHING, () -> state.queues().readyIn(queue, time));
   }
 
   /**
@@ -160,7 +160,7 @@ public final class Dispatcher implements AutoCloseable {
    * does not count. One that cannot be returned now is redelivered when its lease ends.
    */
   public void handBack(String queue, List<Delivery> deliveries) {
-    apply(Duty.NOTHING, () -> state.turns().handBack(queue, deliveries));
+    apply(Duty.NOTHING, () -> state.queues().handBack(queue, deliveries));
   }
 
   /** Does the same for all messages of a result, and releases their bytes. */
@@ -300,7 +300,7 @@ public final class Dispatcher implements AutoCloseable {
               if (failure != null) {
                 LOG.log(Level.DEBUG, "messages were not returned; their leases will end", failure);
               }
-              apply(Duty.REPORTS, () -> state.turns().returned(messages.queue()));
+              apply(Duty.REPORTS, () -> state.queues().returned(messages.queue()));
               return null;
             });
   }
@@ -320,7 +320,7 @@ public final class Dispatcher implements AutoCloseable {
     apply(
         Duty.NOTHING,
         () -> {
-          alarmAt = Deadlines.NEVER;
+          alarmAt = Timeline.NEVER;
           state.runDeadlines();
         });
   }
@@ -330,13 +330,13 @@ public final class Dispatcher implements AutoCloseable {
    */
   private void check() {
     checked.complete(Set.of());
-    var begun = new CompletableFuture<Turns.Check>();
-    apply(Duty.NOTHING, () -> begun.complete(state.turns().beginCheck()));
-    Turns.Check check = begun.resultNow();
+    var begun = new CompletableFuture<AwaitedQueues.Check>();
+    apply(Duty.NOTHING, () -> begun.complete(state.beginCheck()));
+    AwaitedQueues.Check check = begun.resultNow();
     if (!check.queues().isEmpty()) {
       var empty = new CompletableFuture<Set<String>>();
       checked = empty;
-      empty.thenAccept(found -> apply(Duty.NOTHING, () -> state.turns().endCheck(check, found)));
+      empty.thenAccept(found -> apply(Duty.NOTHING, () -> state.queues().endCheck(check, found)));
       threads.execute(
           () ->
               Futures.begun(() -> Polling.get(() -> store.emptyAmong(check.queues())))

@@ -19,7 +19,7 @@ sealed interface Effect
 
   record Closed(Pool pool) implements Effect {}
 
-  /** Messages to return to their queue, which is held until {@link Turns#returned}. */
+  /** Messages to return to their queue, which is held until {@link AwaitedQueues#returned}. */
   record HandBack(String queue, List<Delivery> deliveries) implements Effect {}
 
   /** Subscribes to the notifications of a queue, or unsubscribes. */

@@ -16,7 +16,7 @@ final class OpenGrant {
   final CreditGrant grant;
   final long arrivedNanos;
   final long arrivedEvent;
-  Deadlines.Deadline deadline;
+  Timeline.Deadline deadline;
   boolean isStanding;
   boolean isOverdue;
 
@@ -36,7 +36,7 @@ final class OpenGrant {
 
   private final Map<String, OfQueue> responses = new LinkedHashMap<>();
   private final List<ByteBudget.Claim> claims = new ArrayList<>();
-  private long leasedNanos = Deadlines.NEVER;
+  private long leasedNanos = Timeline.NEVER;
 
   OpenGrant(CreditGrant grant, long arrivedNanos, long arrivedEvent) {
     this.grant = grant;
@@ -105,7 +105,7 @@ final class OpenGrant {
 
   /** Returns the result of what has been added since the previous one. */
   Effect.Report takeResult(Pool pool, int nextLease) {
-    long waited = leasedNanos == Deadlines.NEVER ? 0 : leasedNanos - arrivedNanos;
+    long waited = leasedNanos == Timeline.NEVER ? 0 : leasedNanos - arrivedNanos;
     var report =
         new Effect.Report(
             pool,
@@ -116,7 +116,7 @@ final class OpenGrant {
             List.copyOf(claims));
     responses.clear();
     claims.clear();
-    leasedNanos = Deadlines.NEVER;
+    leasedNanos = Timeline.NEVER;
     return report;
   }
 }

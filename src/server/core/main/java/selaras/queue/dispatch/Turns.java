@@ -1,19 +1,13 @@
 package selaras.queue.dispatch;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import selaras.access.LimitReached;
-import selaras.access.Places;
 import selaras.credit.CreditShares;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
@@ -23,51 +17,31 @@ import selaras.queue.Delivery;
  * line, among those who wait for bytes, or in a lease. Deterministic; not thread-safe.
  */
 final class Turns {
-  /** A later wake is cut to this, since the lease at that time learns the next one. */
-  private static final Duration MAX_WAKE = Duration.ofSeconds(5);
-
   /** What a message costs beside its body and properties. */
   private static final long BYTES_PER_MESSAGE = 256;
 
-  /** The queues that a regular check is about, and the event at which it began. */
-  record Check(long event, List<String> queues) {}
-
   private final DispatchLimits limits;
-  private final Deadlines deadlines;
+  private final Timeline timeline;
+  private final AwaitedQueues queues;
   private final Consumer<Effect> effects;
   private final Consumer<Pool> changed;
-  private final Places places;
   private final ByteBudget budget;
-  private final Map<String, AwaitedQueue> queues = new LinkedHashMap<>();
-  private final SequencedSet<Line> stirred = new LinkedHashSet<>();
-
-  /** Orders what happens, so that a lease is known to have begun after a grant has arrived. */
-  private long events;
-
-  private long now;
 
   /**
    * @param changed is told of a pool whose grant may have ended, or may be spent further
    */
   Turns(
       DispatchLimits limits,
-      Deadlines deadlines,
+      Timeline timeline,
+      AwaitedQueues queues,
       Consumer<Effect> effects,
       Consumer<Pool> changed) {
     this.limits = limits;
-    this.deadlines = deadlines;
+    this.timeline = timeline;
+    this.queues = queues;
     this.effects = effects;
     this.changed = changed;
-    this.places = new Places(limits.waitersOfNode());
     this.budget = new ByteBudget(limits.nodeBytes());
-  }
-
-  void begin(long nanos) {
-    now = nanos;
-  }
-
-  long event() {
-    return ++events;
   }
 
   /** Replaces the queues of a pool that has no lease in flight. */
@@ -79,41 +53,24 @@ final class Turns {
         its.stream()
             .map(
                 it -> {
-                  Line line = queueOf(it.name()).enter(Line.Key.of(it.terms()));
-                  return new Member(pool, pool.shares, it, line, event());
+                  Line line = queues.of(it.name()).enter(Line.Key.of(it.terms()));
+                  return new Member(pool, pool.shares, it, line, timeline.event());
                 })
             .toList();
     if (pool.latestNumber > 1 && its.size() > 1) {
       // Over HTTP, each grant gets a new pool. These delays let each queue be first by its weight.
-      var random = new SplittableRandom(events);
+      var random = new SplittableRandom(timeline.event());
       pool.members.forEach(it -> it.delay(random.nextExponential()));
     }
     if (its.size() > 1) {
-      pool.members.stream().filter(it -> !it.queue.isRefused()).forEach(this::watch);
+      pool.members.stream().filter(it -> !it.queue.isRefused()).forEach(queues::watch);
     }
     for (Member member : former) {
       member.line.watchers.remove(member);
-      leaveLine(member);
+      queues.leaveLine(member);
       budget.forget(member);
       member.line.queue.leave(member.line);
     }
-  }
-
-  /** A busy pool stands in no line, but must still learn that another queue has messages. */
-  private void watch(Member member) {
-    member.line.watchers.add(member);
-    listen(member.line.queue);
-  }
-
-  private void listen(AwaitedQueue queue) {
-    if (!queue.isListening) {
-      queue.isListening = true;
-      effects.accept(new Effect.Listen(queue.name, true));
-    }
-  }
-
-  private AwaitedQueue queueOf(String name) {
-    return queues.computeIfAbsent(name, AwaitedQueue::new);
   }
 
   /** Spends the credit of a pool, or lets it wait in the lines of its queues. */
@@ -136,37 +93,14 @@ final class Turns {
     }
   }
 
+  /** Only waiting takes a place, so a consumer without one still gets what is ready. */
   private void join(Member member) {
-    AwaitedQueue queue = member.line.queue;
-    if (!member.hasPlace && !member.mustLook) {
-      Optional<LimitReached> refusal =
-          queue.places >= limits.waitersOfQueue().max()
-              ? Optional.of(limits.waitersOfQueue().full())
-              : places.take(member.placeOwner());
-      if (refusal.isPresent() && member.line.isDue()) {
-        giveTurn(member, 1); // only waiting takes a place
-        return;
-      } else if (refusal.isPresent()) {
-        member.pool.open.endWith(new GrantResult.OverLimit(queue.name, refusal.get()));
-        changed.accept(member.pool);
-        return;
-      }
-      member.hasPlace = true;
-      queue.places++;
-    }
-    member.line.waiting.add(member);
-    stirred.add(member.line);
-    if (!member.mustLook) {
-      listen(queue);
-    }
-  }
-
-  private void leaveLine(Member member) {
-    member.line.waiting.remove(member);
-    if (member.hasPlace) {
-      member.hasPlace = false;
-      member.line.queue.places--;
-      places.giveBack(member.placeOwner());
+    Optional<LimitReached> refusal = queues.join(member);
+    if (refusal.isPresent() && member.line.isDue()) {
+      giveTurn(member, 1);
+    } else if (refusal.isPresent()) {
+      member.pool.open.endWith(new GrantResult.OverLimit(member.queue.name(), refusal.get()));
+      changed.accept(member.pool);
     }
   }
 
@@ -175,14 +109,13 @@ final class Turns {
     if (budget.retryNext(this::retry)) {
       return true;
     }
-    while (!stirred.isEmpty()) {
-      Line line = stirred.getFirst();
+    for (Line line; (line = queues.takeStirred()) != null; ) {
       Member first = line.isDue() ? takeFirst(line) : null;
       if (first != null) {
+        queues.stir(line);
         giveTurn(first, 1);
         return true;
       }
-      stirred.removeFirst();
     }
     return false;
   }
@@ -204,7 +137,7 @@ final class Turns {
     return first;
   }
 
-  private boolean canLease(Member member) {
+  boolean canLease(Member member) {
     return member.pool.canLease() && member.pool.wants(member) && !budget.isAwaitedBy(member);
   }
 
@@ -274,13 +207,15 @@ final class Turns {
     }
     // Named consumers keep their admission by asking, so they take turns even at an empty queue.
     if (open.isStanding || member.program().isPresent()) {
-      member.ticket = event();
+      member.ticket = timeline.event();
     }
     var how =
         new Consume.Dispatch(
             claim.get().bytes(), open.isStanding ? open.rounds : 0, line.queue.isAdmitted(member));
     Consume command = open.commandOf(member).atMost(credit).dispatched(how);
-    LeaseCall lease = new LeaseCall(member, command, claim.get(), line.begin(event(), isTurn), now);
+    LeaseCall lease =
+        new LeaseCall(
+            member, command, claim.get(), line.begin(timeline.event(), isTurn), timeline.now());
     open.spend(credit);
     member.pool.leases.add(lease);
     effects.accept(lease);
@@ -297,10 +232,10 @@ final class Turns {
     }
     member.line.queue.admit(member);
     if (!found.isEmpty()) {
-      leaveLine(member);
-      member.ticket = event();
+      queues.leaveLine(member);
+      member.ticket = timeline.event();
     }
-    wakeOverdue(member.line);
+    queues.wakeOverdue(member.line);
     ended(lease);
   }
 
@@ -320,50 +255,11 @@ final class Turns {
     lease.member.used(
         found.size(), lease.command.max(), !found.isEmpty() && !found.getLast().isLast());
     budget.shrink(lease.claim, Delivery.chars(found) + BYTES_PER_MESSAGE * found.size());
-    stirred.add(lease.member.line);
+    queues.stir(lease.member.line);
   }
 
   void release(Collection<ByteBudget.Claim> claims) {
     claims.forEach(budget::release);
-  }
-
-  /** Sees to a lease that tells an overdue member whether its queue is empty. */
-  void verify(Member member) {
-    member.line.hasOverdue = true;
-    member.line.doubt();
-    stirred.add(member.line);
-  }
-
-  private void wakeOverdue(Line line) {
-    if (line.hasOverdue) {
-      line.hasOverdue = false;
-      line.waiting.forEach(it -> changed.accept(it.pool));
-    }
-  }
-
-  /** Takes a notification, which may name a new message. */
-  void ready(String name, String message) {
-    AwaitedQueue queue = queues.get(name);
-    for (Line line : queue == null ? List.<Line>of() : queue.lines.values()) {
-      line.signal(message);
-      stirred.add(line);
-    }
-  }
-
-  /** Keeps only the earliest time, since the lease at that time learns the next one. */
-  void readyIn(String name, Duration time) {
-    AwaitedQueue queue = queues.get(name);
-    long at = now + (time.compareTo(MAX_WAKE) < 0 ? time : MAX_WAKE).toNanos();
-    if (queue != null && (queue.wake == null || at < queue.wake.nanos())) {
-      deadlines.cancel(queue.wake);
-      queue.wake =
-          deadlines.at(
-              at,
-              () -> {
-                queue.wake = null;
-                ready(name, "");
-              });
-    }
   }
 
   /**
@@ -372,8 +268,7 @@ final class Turns {
    * @param roundTrip is equal for sends that the store runs as one script
    */
   void coming(String name, int messages, Object roundTrip) {
-    AwaitedQueue queue = queues.get(name);
-    Line line = queue == null ? null : queue.lines.get(Line.Key.PLAIN);
+    Line line = queues.plainLineOf(name);
     if (line == null || line.joinsRide(roundTrip, messages)) {
       return;
     }
@@ -383,84 +278,7 @@ final class Turns {
       left -= giveTurn(first, left);
     }
     line.beganRide(roundTrip, -left);
-    stirred.add(line);
-  }
-
-  /** Returns messages that have reached nobody, and leases no others until they are back. */
-  void handBack(String name, List<Delivery> deliveries) {
-    if (!deliveries.isEmpty()) {
-      queueOf(name).hold();
-      effects.accept(new Effect.HandBack(name, deliveries));
-    }
-  }
-
-  /** Ends a hand-back, whether or not it has succeeded. */
-  void returned(String name) {
-    ready(name, "");
-    endHold(name);
-  }
-
-  void endHold(String name) {
-    AwaitedQueue queue = queues.get(name);
-    queue.endHold();
-    if (!queue.isHeld()) {
-      queue.lines.values().forEach(line -> line.waiting.forEach(it -> changed.accept(it.pool)));
-    }
-  }
-
-  boolean isAnyHeld() {
-    return queues.values().stream().anyMatch(AwaitedQueue::isHeld);
-  }
-
-  /** Forgets the queues that nobody uses, and returns those that consumers are waiting for. */
-  Check beginCheck() {
-    List<String> awaited = new ArrayList<>();
-    for (AwaitedQueue queue : List.copyOf(queues.values())) {
-      if (!queue.age()) {
-        forget(queue);
-      } else if (queue.lines.values().stream().filter(this::keepsWaiting).count() > 0) {
-        awaited.add(queue.name);
-      }
-    }
-    return new Check(event(), awaited);
-  }
-
-  /** Drops the members that have no credit, and returns whether anybody is interested. */
-  private boolean keepsWaiting(Line line) {
-    for (Member member : List.copyOf(line.waiting)) {
-      if (!canLease(member)) {
-        leaveLine(member);
-      }
-    }
-    line.askers().filter(line.queue::isAdmitted).forEach(line.queue::admit);
-    return line.isAwaited();
-  }
-
-  private void forget(AwaitedQueue queue) {
-    queues.remove(queue.name);
-    deadlines.cancel(queue.wake);
-    if (queue.isListening) {
-      effects.accept(new Effect.Listen(queue.name, false));
-    }
-  }
-
-  /**
-   * @param empty the queues that had no messages at all, so that any program would be let in
-   */
-  void endCheck(Check check, Set<String> empty) {
-    for (String name : check.queues()) {
-      AwaitedQueue queue = queues.get(name);
-      for (Line line : queue == null ? List.<Line>of() : queue.lines.values()) {
-        if (empty.contains(name)) {
-          line.foundEmpty(check.event());
-          line.askers().forEach(queue::admit);
-          wakeOverdue(line);
-        } else if (line.isAwaited()) {
-          line.checked();
-          stirred.add(line);
-        }
-      }
-    }
+    queues.stir(line);
   }
 
   long reservedBytes() {

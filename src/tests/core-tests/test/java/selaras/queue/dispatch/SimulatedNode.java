@@ -166,32 +166,32 @@ final class SimulatedNode {
 
   private void handBack(Effect.HandBack messages) {
     messages.deliveries().forEach(queue(messages.queue())::handBack);
-    after(hop(), () -> event(it -> it.turns().returned(messages.queue())));
+    after(hop(), () -> event(it -> it.queues().returned(messages.queue())));
   }
 
   /** The notifications of a queue keep their order. */
   private void announce(String name, String message) {
     if (listened.contains(name) && !isDeaf && !happens(5)) {
       long at = lastNotification.merge(name, now + hop(), Math::max);
-      after(at - now, () -> event(it -> it.turns().ready(name, message)));
+      after(at - now, () -> event(it -> it.queues().ready(name, message)));
     }
   }
 
   private void check() {
     event(
         state -> {
-          Turns.Check check = state.turns().beginCheck();
+          AwaitedQueues.Check check = state.beginCheck();
           after(hop(), () -> probe(check));
         });
   }
 
-  private void probe(Turns.Check check) {
+  private void probe(AwaitedQueues.Check check) {
     Set<String> empty =
         check.queues().stream().filter(it -> queue(it).isEmpty()).collect(Collectors.toSet());
     after(
         hop(),
         () -> {
-          event(it -> it.turns().endCheck(check, empty));
+          event(it -> it.queues().endCheck(check, empty));
           after(1_000 * MILLIS, this::check);
         });
   }
