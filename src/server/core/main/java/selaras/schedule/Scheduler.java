@@ -168,10 +168,12 @@ public final class Scheduler implements AutoCloseable {
                 switch (outcome) {
                   case ProduceOutcome.Produced it ->
                       moved(schedule, onward.withSent(due.time(), it.messageId(), job));
-                  case ProduceOutcome.Duplicate it when joinsAnother(it, job) ->
-                      moved(schedule, onward.withSkipped(due.time()));
                   case ProduceOutcome.Duplicate it ->
-                      moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+                      moved(
+                          schedule,
+                          joinsAnother(it, job)
+                              ? onward.withSkipped(due.time())
+                              : onward.withSent(due.time(), it.messageId(), job));
                   default -> refused(schedule, describe(outcome));
                 })
         .exceptionallyCompose(

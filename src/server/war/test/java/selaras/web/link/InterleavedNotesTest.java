@@ -53,14 +53,14 @@ class InterleavedNotesTest {
 
   private void take(ByteBuffer payload) throws IOException {
     assertThat(parts.callOf(payload)).isEqualTo(CALL);
-    switch (parts.join(payload)) {
-      case Frame.Push it -> pushed.add(it.message().id());
-      case Frame.Note it -> {
-        read.add(it.json() + pushed);
-        pushed.clear();
-      }
-      case Frame.Reply it -> read.add("reply");
-      case null, default -> {}
+    Frame frame = parts.join(payload);
+    if (frame instanceof Frame.Push it) {
+      pushed.add(it.message().id());
+    } else if (frame instanceof Frame.Note it) {
+      read.add(it.json() + pushed);
+      pushed.clear();
+    } else if (frame instanceof Frame.Reply) {
+      read.add("reply");
     }
   }
 

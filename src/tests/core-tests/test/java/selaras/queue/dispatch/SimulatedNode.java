@@ -129,13 +129,18 @@ final class SimulatedNode {
         after(hop(), () -> lease(it));
       }
       case Effect.HandBack it -> after(hop(), () -> handBack(it));
-      case Effect.Listen it when it.isWanted() -> {
-        listened.add(it.queue());
-        announce(it.queue(), "");
-      }
-      case Effect.Listen it -> listened.remove(it.queue());
+      case Effect.Listen it -> listen(it);
       case Effect.Report it -> ((Outlet) it.pool().outlet).accept(it);
       case Effect.Closed it -> ((Outlet) it.pool().outlet).closed();
+    }
+  }
+
+  private void listen(Effect.Listen change) {
+    if (change.isWanted()) {
+      listened.add(change.queue());
+      announce(change.queue(), "");
+    } else {
+      listened.remove(change.queue());
     }
   }
 
