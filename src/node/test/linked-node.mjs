@@ -11,7 +11,7 @@ export const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] =
 const VERBS = ["produce", "consume", "ack", "nack", "extend", "heartbeat"];
 const OPERATIONS = ["POST /lock", "POST /unlock", "GET /job//", ...VERBS.map((it) => `POST /queue/${it}/`)];
 
-const number = (value) => Buffer.from(value.toString(16).padStart(8, "0"), "hex");
+const number = (value) => Buffer.from((value >>> 0).toString(16).padStart(8, "0"), "hex");
 const string = (value) => Buffer.concat([number(Buffer.byteLength(value)), Buffer.from(value)]);
 export const frame = (type, id, ...fields) => Buffer.concat([Buffer.of(type), number(id), ...fields]);
 export const note = (id, body) => frame(NOTE, id, string(JSON.stringify(body)));
@@ -25,7 +25,7 @@ function decode(data) {
   if (type === NOTE) return { type, id, body: JSON.parse(next()) };
   if (type !== ASK) return { type, id };
   const [method, url, token, body] = [next(), next(), next(), JSON.parse(next() || "{}")];
-  return { type, id, method, url, path: url.split("?")[0], token, body };
+  return { type, id, method, url, path: url.split("?")[0], token, body, features: data.readInt32BE(at + 8) };
 }
 
 /** Starts a node whose message ids tell how a message has arrived. A test can replace each of its reactions. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { block, sleep } from "./clock.mjs";
-import { ASK, clientOf, END_OF_WAIT, NOTE, reply } from "./linked-node.mjs";
+import { ASK, clientOf, END_OF_WAIT, frame, LAST_PART, NOTE, PART, reply } from "./linked-node.mjs";
 import { MODES, startQueueNode } from "./queue-node.mjs";
 import { ACK, eventually, EXTEND, NACK, problem } from "./stand-in.mjs";
 
@@ -95,6 +95,39 @@ for (const [what, disturb] of Object.entries({
     assert.equal(node.sockets.length, what === "breaks" ? 2 : 1);
   });
 }
+
+test("a large message delays no other pool, and is a sign of life", async (t) => {
+  const { node, queues, client } = await start(t);
+  const [usual, held] = [node.serve, []];
+  node.serve = (asked, link) => {
+    if (asked.type === NOTE && !Object.keys(asked.body).length) return;
+    if (asked.path !== "/receive") return usual(asked, link);
+    const send = (data) => {
+      if (data.length < 30_000) return link.send(data);
+      const id = asked.features & 2 ? -1 - held.length : asked.id;
+      link.send(frame(PART, id, data.subarray(0, 30_000)));
+      held.push(() => link.send(frame(LAST_PART, id, data.subarray(30_000))));
+    };
+    usual(asked, { calls: (link.calls ??= new Map()), send });
+  };
+  const [first, second] = ["x", "y"].map((it) => it.repeat(40_000));
+  queues.add("first", first);
+  for (const queue of ["first", "second"]) client.worker(queue, () => {});
+  await eventually(() => held.length);
+  queues.add("second", second);
+  await eventually(() => held.length === 2);
+  held[1]();
+  await eventually(() => queues.acked.length);
+  const beats = () => node.frames.filter((it) => it.type === NOTE && !Object.keys(it.body).length).length;
+  for (const pause of [0, 5500, 0]) {
+    const before = beats();
+    block(pause);
+    await eventually(() => beats() > before);
+  }
+  held[0]();
+  await eventually(() => queues.acked.length === 2);
+  assert.deepEqual([queues.acked, asks(node, NACK)], [[second, first], []]);
+});
 
 test("a blocked event loop does not break the subscription", async (t) => {
   const { node, queues, client } = await start(t);

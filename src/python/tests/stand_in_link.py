@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+import itertools
 import json
 import socket
 import struct
@@ -70,7 +71,7 @@ def receive_over_http(ask, body):
 class Subscription:
     def __init__(self, link, call_id, ask, body):
         self._link, self._id, self._ask = link, call_id, ask
-        self._queues, self._numbers, self._ended, self._open = {}, {}, set(), set()
+        self._queues, self._numbers, self._ended, self._open, self._sending = {}, {}, set(), set(), []
         self._mutex = threading.Lock()
         self.name = body["subscription"]
         self.is_over = False
@@ -100,7 +101,7 @@ class Subscription:
     def end(self):
         with self._mutex:
             self.is_over = True
-        while self._open:
+        while self._open or self._sending:
             time.sleep(0.01)
         self._link.reply(self._id, 200, b'{"results":[]}')
 
@@ -114,12 +115,14 @@ class Subscription:
             time.sleep(0.01)
         result = result_of(self._ask, grant, self._queues[pool], is_over)
         with self._mutex:
-            if result is HANG_UP:
-                self._link.hang_up()
-            elif not server.is_mute:
-                result = result.replace(b'"waited_ms":0', b'"waited_ms":%d' % server.waited_ms, 1)
-                self._link.send(9, self._id, strings(b'{"results":[%b]}' % result))
+            self._sending.append(pool)
             self._open.discard(pool)
+        if result is HANG_UP:
+            self._link.hang_up()
+        elif not server.is_mute:
+            result = result.replace(b'"waited_ms":0', b'"waited_ms":%d' % server.waited_ms, 1)
+            self._link.send(9, self._id, strings(b'{"results":[%b]}' % result))
+        self._sending.remove(pool)
 
 
 class Link:
@@ -127,9 +130,11 @@ class Link:
         self._handler = handler
         self._mutex = threading.Lock()
         self._subscriptions = {}
+        self._interleaving, self._part_ids = set(), itertools.count(-1, -1)
         self.server = handler.server
         self.is_silent = self.is_leaving = self.has_ended = False
         self.cancels = []
+        self.before_last_part = lambda: None
 
     def serve(self):
         handler = self._handler
@@ -160,8 +165,11 @@ class Link:
         frame = struct.pack(">BI", kind, call_id) + fields
         parts = [frame[at : at + PART_BYTES] for at in range(0, len(frame), PART_BYTES)]
         if len(parts) > 1:
-            parts = [struct.pack(">BI", 7 if it is parts[-1] else 6, call_id) + it for it in parts]
+            part_id = next(self._part_ids) if call_id in self._interleaving else call_id
+            parts = [struct.pack(">Bi", 7 if it is parts[-1] else 6, part_id) + it for it in parts]
         for part in parts:
+            if part[0] == 7:
+                self.before_last_part()
             self._write(0x82, part)
 
     def _write(self, first, payload):
@@ -186,6 +194,8 @@ class Link:
             fields.append(frame[at + 4 : at + 4 + size].decode())
             at += 4 + size
         if kind == 2:
+            if frame[at + 11] & 2:
+                self._interleaving.add(call_id)
             self._begin(call_id, *fields)
         elif kind == 9:
             self._subscriptions[call_id].take(json.loads(fields[0]))

@@ -76,6 +76,30 @@ def test_silent_subscription_is_withdrawn_before_the_next_grant(node, client, mo
     assert seen[0] > 0
 
 
+def test_large_message_delays_no_other_pool_and_is_a_sign_of_life(node, client, monkeypatch):
+    monkeypatch.setattr("selaras._delivery.subscription._TICK_SECONDS", 0.2)
+    node.holds_grants, seen, has_begun, may_end = True, [], threading.Event(), threading.Event()
+    large, small = Backlog("q"), Backlog("small")
+    large.ready.append(delivery(1, message="x" * 100_000))
+    node.on(CONSUME, large)
+    node.on("/queue/consume/small", small)
+    for queue in ("q", "small"):
+        client.worker(queue, lambda message: seen.append(len(message.body)))
+    eventually(lambda: node.subscriptions)
+    node.links[0].before_last_part = lambda: has_begun.is_set() or has_begun.set() or may_end.wait(20)
+    node.holds_grants = False
+    assert has_begun.wait(20)
+    small.ready.append(delivery(2, message="y" * 40_000))
+    eventually(lambda: seen)
+    node.is_mute, notes = True, node.subscriptions[0].notes
+    beats = notes.count({})
+    eventually(lambda: notes.count({}) > beats + 7)
+    node.is_mute = False
+    may_end.set()
+    eventually(lambda: len(seen) == 2)
+    assert (seen, node.withdrawals) == ([40_000, 100_000], [])
+
+
 def test_subscription_that_the_node_ends_is_opened_again_without_a_withdrawal(node, client, caplog):
     node.holds_grants = True
     node.on(CONSUME, Backlog("q"))

@@ -5,8 +5,10 @@ export const LINK_PROTOCOL = "selaras.json.v1";
 
 const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] = [1, 2, 3, 5, 6, 7, 8, 9];
 const HEAD_BYTES = 5;
-/** The list of contents, the credit and the features, which are all zero. */
+/** The list of contents and the credit, which are zero, and the features. */
 const ASK_TAIL_BYTES = 12;
+/** The feature with which the results of a subscription may overtake each other. */
+const INTERLEAVES = 2;
 const MAX_PENDING_BYTES = 256 << 20;
 
 /** The status 0 means that the request was not executed, and has to be sent over HTTP. */
@@ -27,7 +29,9 @@ export interface Welcome {
 export type Frame = Reply | Note | Welcome;
 
 export function askFrame(id: number, ...fields: [method: string, path: string, authorization: string, body: string]) {
-  return frameOf(ASK, id, fields, ASK_TAIL_BYTES);
+  const frame = frameOf(ASK, id, fields, ASK_TAIL_BYTES);
+  if (fields[1] === "/receive") frame.writeInt32BE(INTERLEAVES, frame.length - 4);
+  return frame;
 }
 
 export const noteFrame = (id: number, json: string) => frameOf(NOTE, id, [json]);
@@ -50,8 +54,9 @@ export class FrameReader {
   private readonly parts = new Map<number, Buffer[]>();
   private pendingBytes = 0;
 
+  /** Parts can have ids of their own, so it looks at the frames that they begin. */
   hasBegun(id: number): boolean {
-    return this.parts.has(id);
+    return [...this.parts.values()].some((it) => Buffer.concat(it, HEAD_BYTES).readInt32BE(1) === id);
   }
 
   /** Returns nothing if more parts follow. */

@@ -40,7 +40,7 @@ export interface Dialogue extends Exchange {
   readonly note: (json: string) => void;
   /** Asks for the reply now. */
   readonly end: () => void;
-  /** Whether a large frame has begun to arrive, and so holds up the later ones. */
+  /** Whether a large frame has begun to arrive, and so may hold up the later ones. */
   readonly isReceiving: () => boolean;
 }
 

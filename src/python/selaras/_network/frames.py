@@ -9,8 +9,10 @@ from .websocket import ProtocolError
 
 PROTOCOL = "selaras.json.v1"
 WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE = 1, 2, 3, 5, 6, 7, 8, 9
-_HEAD = struct.Struct(">BI")
-_NO_CONTENTS_CREDIT_OR_FEATURES = bytes(12)
+_HEAD = struct.Struct(">Bi")
+_NO_CONTENTS_OR_CREDIT = bytes(8)
+_INTERLEAVES = 2
+"""The feature with which the results of a subscription may overtake each other."""
 
 
 def frame(kind: int, call_id: int, *strings: bytes) -> bytes:
@@ -19,7 +21,8 @@ def frame(kind: int, call_id: int, *strings: bytes) -> bytes:
 
 def ask_frame(call_id: int, request: Request) -> bytes:
     strings = (request.method.encode(), request.path.encode(), request.authorization.encode(), request.data or b"")
-    return frame(ASK, call_id, *strings) + _NO_CONTENTS_CREDIT_OR_FEATURES
+    features = _INTERLEAVES if request.path == "/receive" else 0
+    return frame(ASK, call_id, *strings) + _NO_CONTENTS_OR_CREDIT + features.to_bytes(4, "big")
 
 
 class Frame:
@@ -51,7 +54,8 @@ class FrameReader:
         self._bytes = 0
 
     def has_begun(self, call_id: int) -> bool:
-        return call_id in self._begun
+        """Any thread may ask. Parts can have ids of their own, so it looks at the frames that they begin."""
+        return any(it[1 : _HEAD.size] == call_id.to_bytes(4, "big") for it in list(self._begun.values()))
 
     def read(self, message: bytes) -> Frame | None:
         """Returns None if more parts follow."""

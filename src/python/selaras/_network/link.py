@@ -101,7 +101,7 @@ class Link:
         return fits and self.offers(request.method, request.path)
 
     def is_receiving(self, call_id: int) -> bool:
-        """Whether a large frame of the call has begun to arrive, and so holds up its later ones."""
+        """Whether a large frame of the call has begun to arrive, and so may hold up its later ones."""
         return self._frames.has_begun(call_id)
 
     def start(
