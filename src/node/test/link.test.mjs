@@ -5,7 +5,8 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { block, sleep } from "./clock.mjs";
-import { ASK, CANCEL, clientOf, frame, LAST_PART, PART, REFUSE, reply, startNode } from "./linked-node.mjs";
+import { FrameReader } from "../dist/network/frames.js";
+import { ASK, CANCEL, clientOf, frame, LAST_PART, note, PART, push, REFUSE, reply, startNode } from "./linked-node.mjs";
 import { ACK, CONSUME, delivery, eventually, problem, SEND } from "./stand-in.mjs";
 
 async function awaitLink(client) {
@@ -175,6 +176,26 @@ test("a reply may come in parts and fragments, with pings in between", async (t)
   assert.equal(String(await pong), "alive?");
 });
 
+test("the consume call of an application gets the body of HTTP", async (t) => {
+  const { node, client } = await linked(t);
+  const labelled = delivery(1, { properties: { a: { type: "string", value: "b", label: "c" } } });
+  node.answer = () => labelled;
+  assert.deepEqual(await client.call("POST", CONSUME), labelled);
+});
+
+test("pushes are limited until their note comes", () => {
+  const [reader, padded] = [new FrameReader(), Buffer.concat([push(1, delivery(1))], 1 << 20)];
+  const read = (count) => Array.from({ length: count }, () => reader.read(padded));
+  for (const _ of [1, 2]) {
+    read(200);
+    assert.deepEqual(
+      [reader.hasBegun(1), reader.read(note(1, {})).pushes.length, reader.hasBegun(1)],
+      [true, 200, false],
+    );
+  }
+  assert.throws(() => read(256), /too large/);
+});
+
 test("each call has its own token, and never inherits that of the handshake", async (t) => {
   let token = "ann";
   const { node, client } = await linked(t, { token: () => token });
@@ -192,8 +213,9 @@ test("at a 0.9 node, a worker writes its acknowledgement ahead of its next poll,
   const { node, client } = await linked(t);
   const waiting = [delivery(1), delivery(2)];
   node.serve = ({ type, id, path }, link) => {
-    const body = path === CONSUME ? waiting.shift() : type === ASK && { success: true };
-    if (body) link.send(reply(id, body));
+    if (type !== ASK || (path === CONSUME && !waiting.length)) return;
+    if (path === CONSUME) link.send(push(id, waiting.shift()));
+    link.send(reply(id, { success: true }));
   };
   const worker = client.worker("q", () => {});
   await eventually(() => node.frames.length === 5);

@@ -7,7 +7,7 @@ import { Selaras } from "selaras";
 import { WebSocketServer } from "ws";
 import "./clock.mjs";
 
-export const [WELCOME, ASK, CANCEL, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] = [1, 2, 3, 5, 6, 7, 8, 9];
+export const [WELCOME, ASK, CANCEL, PUSH, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const VERBS = ["produce", "consume", "ack", "nack", "extend", "heartbeat"];
 const OPERATIONS = ["POST /lock", "POST /unlock", "GET /job//", ...VERBS.map((it) => `POST /queue/${it}/`)];
 
@@ -17,6 +17,29 @@ export const frame = (type, id, ...fields) => Buffer.concat([Buffer.of(type), nu
 export const note = (id, body) => frame(NOTE, id, string(JSON.stringify(body)));
 export const reply = (id, body, isLeaving = false) =>
   frame(REPLY, id, number(body.status ?? 200), string(""), number(Number(isLeaving)), string(JSON.stringify(body)));
+
+export function push(id, { message, deliveries, priority = 4, expires_at = 0, properties = {}, ...texts }) {
+  const strings = (...names) => names.map((it) => string(texts[it] ?? ""));
+  const types = { string: "string", boolean: "boolean", number: "long" };
+  const list = Object.entries(properties).map(([name, it]) => [name, it.type ?? types[typeof it], `${it.value ?? it}`]);
+  return frame(
+    PUSH,
+    id,
+    ...[...strings("message_id", "receipt"), number(deliveries), ...strings("key"), number(priority)],
+    ...[number(expires_at / 2 ** 32), number(expires_at), ...strings("traceparent", "tracestate")],
+    ...[number(list.length), ...list.flat().map(string), string(JSON.stringify(message))],
+    ...(texts.job_id ? strings("name", "job_id") : strings("name")),
+  );
+}
+
+/** Pushes the messages of a response, and returns the rest of its body. */
+export function pushAll(link, id, { messages = [], ...rest }) {
+  for (const message of messages) link.send(push(id, message));
+  const checkpoints = messages
+    .filter((it) => "checkpoint" in it)
+    .map(({ receipt, checkpoint }) => ({ receipt, checkpoint }));
+  return checkpoints.length ? { ...rest, checkpoints } : rest;
+}
 
 function decode(data) {
   let at = 5;

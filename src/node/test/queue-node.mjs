@@ -1,5 +1,5 @@
 // Lets a stand-in serve queues as docs/reference/receive.md says, apart from weights.
-import { ASK, CANCEL, END_OF_WAIT, NOTE, note, REFUSE, reply, startNode } from "./linked-node.mjs";
+import { ASK, CANCEL, END_OF_WAIT, NOTE, note, pushAll, REFUSE, reply, startNode } from "./linked-node.mjs";
 import { delivery, problem } from "./stand-in.mjs";
 
 export const MODES = ["link", "http", "0.9"];
@@ -123,12 +123,14 @@ export async function startQueueNode(t, mode = "link", queues = new Queues()) {
     if (type === NOTE) Object.keys(body).length ? call.take(body) : link.send(note(id, {}));
     if (type !== ASK) return;
     if (path === "/receive") {
-      const subscription = new Subscription(queues, (it) => link.send(note(id, { results: [it] })));
+      const pushed = (it) => ({ ...it, pushed: it.body.messages?.length, body: pushAll(link, id, it.body) });
+      const send = (it) => link.send(note(id, { results: [{ ...it, responses: it.responses.map(pushed) }] }));
+      const subscription = new Subscription(queues, send);
       link.calls.set(id, subscription);
       node.subscriptions.set(body.subscription, subscription);
       return subscription.take(body);
     }
-    link.calls.set(id, { close: queues.call(asked, (answer) => link.send(reply(id, answer))) });
+    link.calls.set(id, { close: queues.call(asked, (answer) => link.send(reply(id, pushAll(link, id, answer)))) });
     if (body.credit && node.takesCarried)
       node.subscriptions.get(body.credit.subscription)?.take({ credit: [body.credit] });
   };

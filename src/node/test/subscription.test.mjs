@@ -2,12 +2,13 @@ import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { block, sleep } from "./clock.mjs";
-import { ASK, clientOf, END_OF_WAIT, frame, LAST_PART, NOTE, PART, reply } from "./linked-node.mjs";
+import { ASK, clientOf, END_OF_WAIT, frame, LAST_PART, NOTE, note, PART, reply } from "./linked-node.mjs";
 import { MODES, startQueueNode } from "./queue-node.mjs";
-import { ACK, eventually, EXTEND, NACK, problem } from "./stand-in.mjs";
+import { ACK, delivery, eventually, EXTEND, NACK, problem } from "./stand-in.mjs";
 
 const asks = (node, path) => node.frames.filter((it) => it.type === ASK && it.path === path);
 const notedGrants = (node) => node.frames.flatMap((it) => (it.type === NOTE && it.body.credit) || []);
+const LACKING = { queue: "q", status: 200, pushed: 1, body: {} };
 const names = Array.from({ length: 40 }, (_, n) => `q${n}`);
 
 async function start(t, mode, options) {
@@ -27,6 +28,26 @@ for (const mode of MODES) {
     await client.close();
     await eventually(() => !queues.waiting.size);
     assert.deepEqual(client.warnings, []);
+  });
+
+  test(`messages have all their fields: ${mode}`, async (t) => {
+    const { queues, client } = await start(t, mode);
+    const [plain, seen] = [{ text: "1", yes: true, long: 5 }, []];
+    const typed = { int: -3, float: 0.1, double: "-Infinity", number: "1.50", binary: "AQI=" };
+    const properties = { ...plain };
+    for (const [type, value] of Object.entries(typed)) properties[type] = { type, value };
+    const fields = { key: "ké", name: "n", priority: 0, traceparent: "parent", tracestate: "a=b" };
+    const expires_at = 2 ** 41 + 2 ** 31;
+    const full = delivery(2, { message: { a: [1] }, job_id: "j", checkpoint: 0, expires_at, properties, ...fields });
+    queues.ready.set("q", [delivery(1, { message: null }), full]);
+    const shown = ["body", "id", "deliveries", "jobId", "lastCheckpoint", "expiresAt", ...Object.keys(fields)];
+    client.worker("q", (it) => void seen.push([it.properties, ...shown.map((name) => it[name])]), { concurrency: 2 });
+    await eventually(() => seen.length === 2);
+    const [decoded, none] = [{ ...plain, ...typed, double: -Infinity, binary: Buffer.of(1, 2) }, undefined];
+    assert.deepEqual(seen, [
+      [{}, null, "m1", 1, none, none, none, none, none, 4, none, none],
+      [decoded, { a: [1] }, "m2", 1, "j", 0, new Date(expires_at), ...Object.values(fields)],
+    ]);
   });
 }
 
@@ -77,6 +98,7 @@ test("a lease counts from the end of the wait", async (t) => {
 for (const [what, disturb] of Object.entries({
   breaks: (link) => link.terminate(),
   "falls silent on a healthy link": () => {},
+  "lacks a push": (link, id) => link.send(note(id, { results: [{ pool: 1, number: 1, responses: [LACKING] }] })),
   "fails with a 500": (link, id) => link.send(reply(id, problem(500, "internal error"))),
 })) {
   test(`the grants of a subscription that ${what} are withdrawn`, async (t) => {
@@ -103,10 +125,10 @@ test("a large message delays no other pool, and is a sign of life", async (t) =>
     if (asked.type === NOTE && !Object.keys(asked.body).length) return;
     if (asked.path !== "/receive") return usual(asked, link);
     const send = (data) => {
-      if (data.length < 30_000) return link.send(data);
+      if (data[0] === NOTE) return held.at(-1).push(data);
       const id = asked.features & 2 ? -1 - held.length : asked.id;
       link.send(frame(PART, id, data.subarray(0, 30_000)));
-      held.push(() => link.send(frame(LAST_PART, id, data.subarray(30_000))));
+      held.push([frame(LAST_PART, id, data.subarray(30_000))]);
     };
     usual(asked, { calls: (link.calls ??= new Map()), send });
   };
@@ -116,7 +138,8 @@ test("a large message delays no other pool, and is a sign of life", async (t) =>
   await eventually(() => held.length);
   queues.add("second", second);
   await eventually(() => held.length === 2);
-  held[1]();
+  const finish = (frames) => frames.forEach((it) => [...node.links.clients][0].send(it));
+  finish(held[1]);
   await eventually(() => queues.acked.length);
   const beats = () => node.frames.filter((it) => it.type === NOTE && !Object.keys(it.body).length).length;
   for (const pause of [0, 5500, 0]) {
@@ -124,7 +147,7 @@ test("a large message delays no other pool, and is a sign of life", async (t) =>
     block(pause);
     await eventually(() => beats() > before);
   }
-  held[0]();
+  finish(held[0]);
   await eventually(() => queues.acked.length === 2);
   assert.deepEqual([queues.acked, asks(node, NACK)], [[second, first], []]);
 });

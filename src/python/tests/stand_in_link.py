@@ -4,6 +4,7 @@ import base64
 import hashlib
 import itertools
 import json
+import re
 import socket
 import struct
 import threading
@@ -18,17 +19,51 @@ OPERATIONS = [
     *("POST /lock", "POST /lock/renew", "POST /unlock", "POST /cache", "GET /cache/", "DELETE /cache/", "GET /job//"),
 ]
 PART_BYTES = 30_000
+EXTREME = re.compile(rb'(?<="message": )[][\d]{1000,}')
+"""A body that Python's JSON cannot read."""
 
 
 def strings(*values):
     return b"".join(struct.pack(">I", len(it)) + it for it in values)
 
 
+def push_of(delivery, content):
+    def texts(*names):
+        return strings(*(delivery.get(it, "").encode() for it in names))
+
+    def typed(value):
+        kind = {str: "string", bool: "boolean", int: "long", float: "double"}.get(type(value))
+        kind, value = (kind, value) if kind else (value["type"], value["value"])
+        return kind.encode(), (value if isinstance(value, str) else json.dumps(value)).encode()
+
+    properties = [strings(name.encode(), *typed(it)) for name, it in delivery.get("properties", {}).items()]
+    return b"".join(
+        [
+            texts("message_id", "receipt") + struct.pack(">I", delivery["deliveries"]) + texts("key"),
+            struct.pack(">IQ", delivery.get("priority", 4), delivery.get("expires_at", 0)),
+            texts("traceparent", "tracestate") + struct.pack(">I", len(properties)) + b"".join(properties),
+            strings(content) + texts("name") + (texts("job_id") if "job_id" in delivery else b""),
+        ]
+    )
+
+
+def take_pushes(text, pushes):
+    """Moves the messages of a consume response to the list, and returns the rest of it."""
+    if b'"receipt"' not in text:
+        return text
+    extreme, body = EXTREME.search(text), json.loads(EXTREME.sub(b"0", text))
+    deliveries = body.get("messages", [body])
+    pushes += [push_of(it, extreme[0] if extreme else json.dumps(it["message"]).encode()) for it in deliveries]
+    rest = {name: body[name] for name in ("heartbeat_ms", "active", "time_limit_ms") if name in body}
+    checkpoints = [{name: it[name] for name in ("receipt", "checkpoint")} for it in deliveries if "checkpoint" in it]
+    return json.dumps(rest | ({"checkpoints": checkpoints} if checkpoints else {})).encode()
+
+
 def in_background(work, *arguments):
     threading.Thread(target=work, args=arguments, name="stand-in", daemon=True).start()
 
 
-def result_of(ask, grant, queues, is_over):
+def result_of(ask, grant, queues, is_over, pushes=None):
     """Returns the JSON of a result. It asks each queue as a consume call would, so that tests can script those."""
     began = time.monotonic()
     while True:
@@ -43,8 +78,10 @@ def result_of(ask, grant, queues, is_over):
                 count = text.count(b'"receipt"')
                 left -= count
                 if count or status != 200 or b'"standby"' in text or len(queues) == 1:
-                    head = json.dumps({"queue": entry["queue"], "status": status})[:-1].encode()
-                    responses.append(b'%b,"body":%b}' % (head, text))
+                    head = {"queue": entry["queue"], "status": status}
+                    if count and pushes is not None:
+                        head["pushed"], text = count, take_pushes(text, pushes)
+                    responses.append(b'%b,"body":%b}' % (json.dumps(head)[:-1].encode(), text))
         if responses or is_over() or time.monotonic() > began + grant["wait_ms"] / 1000:
             return b'{"pool":%d,"number":%d,"waited_ms":0,"responses":[%b]}' % (
                 grant["pool"],
@@ -106,14 +143,14 @@ class Subscription:
         self._link.reply(self._id, 200, b'{"results":[]}')
 
     def _serve(self, grant):
-        pool, server = grant["pool"], self._link.server
+        pool, server, pushes = grant["pool"], self._link.server, []
 
         def is_over():
             return self.is_over or (pool, grant["number"]) in self._ended
 
         while server.holds_grants and not is_over():
             time.sleep(0.01)
-        result = result_of(self._ask, grant, self._queues[pool], is_over)
+        result = result_of(self._ask, grant, self._queues[pool], is_over, pushes)
         with self._mutex:
             self._sending.append(pool)
             self._open.discard(pool)
@@ -121,14 +158,14 @@ class Subscription:
             self._link.hang_up()
         elif not server.is_mute:
             result = result.replace(b'"waited_ms":0', b'"waited_ms":%d' % server.waited_ms, 1)
-            self._link.send(9, self._id, strings(b'{"results":[%b]}' % result))
+            self._link.send(9, self._id, strings(b'{"results":[%b]}' % result), pushes)
         self._sending.remove(pool)
 
 
 class Link:
     def __init__(self, handler):
         self._handler = handler
-        self._mutex = threading.Lock()
+        self._mutex, self._turn = threading.Lock(), threading.Lock()
         self._subscriptions = {}
         self._interleaving, self._part_ids = set(), itertools.count(-1, -1)
         self.server = handler.server
@@ -141,7 +178,7 @@ class Link:
         digest = hashlib.sha1(f"{handler.headers['Sec-WebSocket-Key']}258EAFA5-E914-47DA-95CA-C5AB0DC85B11".encode())
         handler.send_response(101)
         handler.send_header("Sec-WebSocket-Accept", base64.b64encode(digest.digest()).decode())
-        handler.send_header("Sec-WebSocket-Protocol", "selaras.json.v1")
+        handler.send_header("Sec-WebSocket-Protocol", "selaras.v1")
         handler.end_headers()
         operations = [it.encode() for it in OPERATIONS + ["POST /receive"] * self.server.has_receive]
         self.send(1, 0, struct.pack(">I", len(operations)) + strings(*operations) + bytes(4))
@@ -158,19 +195,27 @@ class Link:
         with suppress(OSError):
             socket.socket.shutdown(self._handler.connection, socket.SHUT_RDWR)
 
-    def reply(self, call_id, status, text):
-        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text))
+    def reply(self, call_id, status, text, pushes=()):
+        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text), pushes)
 
-    def send(self, kind, call_id, fields):
+    def send(self, kind, call_id, fields, pushes=()):
+        """Nothing overtakes the frame once the client has one of its pushes."""
+        first, *others = [*(self._parts(4, call_id, it) for it in pushes), self._parts(kind, call_id, fields)]
+        for part in first[:-1]:
+            self._write(0x82, part)
+        if len(first) > 1:
+            self.before_last_part()
+        with self._turn:
+            for part in itertools.chain(first[-1:], *others):
+                self._write(0x82, part)
+
+    def _parts(self, kind, call_id, fields):
         frame = struct.pack(">BI", kind, call_id) + fields
         parts = [frame[at : at + PART_BYTES] for at in range(0, len(frame), PART_BYTES)]
         if len(parts) > 1:
             part_id = next(self._part_ids) if call_id in self._interleaving else call_id
             parts = [struct.pack(">Bi", 7 if it is parts[-1] else 6, part_id) + it for it in parts]
-        for part in parts:
-            if part[0] == 7:
-                self.before_last_part()
-            self._write(0x82, part)
+        return parts
 
     def _write(self, first, payload):
         size = bytes([len(payload)]) if len(payload) < 126 else struct.pack(">BH", 126, len(payload))
@@ -222,4 +267,7 @@ class Link:
             if self.server.takes_carried_credit and body.get("credit", {}).get("subscription") == subscription.name:
                 subscription.grant(body["credit"])
         answer = ask(method, path, body)
-        self.hang_up() if answer is HANG_UP else self.reply(call_id, *answer)
+        if answer is HANG_UP:
+            return self.hang_up()
+        (status, text), pushes = answer, []
+        self.reply(call_id, status, take_pushes(text, pushes) if path.startswith("/queue/consume/") else text, pushes)

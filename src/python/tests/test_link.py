@@ -201,3 +201,13 @@ def test_fragments_of_a_proxy_are_joined_byte_by_byte():
 def test_invalid_bytes_end_the_link(data):
     with pytest.raises(ProtocolError):
         [FrameReader().read(payload) for _, payload in MessageReader().read(data)]
+
+
+def test_pushes_are_limited_until_their_note_comes(monkeypatch):
+    monkeypatch.setattr("selaras._network.frames.RESPONSE_MAX_BYTES", 25_000)
+    reader, push, note = FrameReader(), b"\4\0\0\0\1" + bytes(10_000), b"\x09\0\0\0\1"
+    for _ in range(2):
+        assert (reader.read(push), reader.read(push), reader.has_begun(1)) == (None, None, True)
+        assert (len(reader.read(note).pushes), reader.has_begun(1)) == (2, False)
+    with pytest.raises(ProtocolError):
+        [reader.read(push) for _ in range(3)]

@@ -1,6 +1,7 @@
 import json
 import os
 import threading
+from decimal import Decimal
 
 import pytest
 from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem, running_node
@@ -8,6 +9,7 @@ from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, 
 from selaras import Selaras
 from selaras._delivery.grants import parse_results
 from selaras._errors import SelarasError
+from selaras._network.responses import Push
 
 
 def own_threads():
@@ -163,7 +165,43 @@ def test_message_that_arrives_during_a_stop_goes_back_untried(node, client):
     assert node.bodies(NACK)[0]["untried"]
 
 
-def test_unreadable_message_spares_the_others_of_its_note():
+def test_messages_have_the_same_fields_in_every_way(node, client, way):
+    plain = {"text": "1", "yes": True, "long": 2**62 + 1, "double": 1.0}
+    typed = {"int": -3, "float": 0.1, "double": "-Infinity", "number": "1.50", "binary": "AQI="}
+    properties = plain | {f"a {kind}": {"type": kind, "value": value} for kind, value in typed.items()}
+    fields = {"key": "ké", "name": "n", "priority": 0, "traceparent": "parent", "tracestate": "a=b", "job_id": "j"}
+    full = delivery(2, message={"a": [2**70]}, expires_at=2**41 + 2**31, properties=properties, checkpoint=0, **fields)
+    seen = []
+    node.on(CONSUME, {"messages": [delivery(1, message=None), full]}, Backlog("q"))
+    client.batch_worker("q", seen.extend)
+    eventually(lambda: len(seen) == 2)
+    names = ("body", "id", "deliveries", "expires_at_ms", "last_checkpoint", *fields)
+    assert [[getattr(it, name) for name in names] for it in seen] == [
+        [None, "m1", 1, None, None, None, None, 4, None, None, None],
+        [{"a": [2**70]}, "m2", 1, 2**41 + 2**31, 0, *fields.values()],
+    ]
+    decoded = zip(typed, (-3, 0.1, float("-inf"), Decimal("1.50"), b"\1\2"), strict=True)
+    assert repr([it.properties for it in seen]) == repr([{}, plain | {f"a {kind}": it for kind, it in decoded}])
+
+
+def test_consume_call_of_an_application_gets_the_body_of_http(node, client):
+    labelled = delivery(1, properties={"a": {"type": "string", "value": "b", "label": "c"}})
+    node.on(CONSUME, labelled)
+    assert client.call("POST", CONSUME) == labelled
+
+
+def test_each_response_gets_its_own_pushes_even_after_a_refused_or_unreadable_one():
+    contents = [b"1", b"[" * 500_000 + b"]" * 500_000, b"3", b"4"]
+    pushes = [Push({"receipt": "r"}, it) for it in contents]
+    responses = [{"status": status, "pushed": count, "body": {}} for status, count in ((500, 1), (200, 1), (200, 2))]
+    text = json.dumps({"results": [{"responses": responses}]}).encode()
+    refused, deep, other = (it["body"] for it in parse_results(text, pushes)[0]["responses"])
+    assert (refused, [it["message"] for it in other["messages"]]) == ({}, [3, 4])
+    assert isinstance(deep, SelarasError)
+    assert parse_results(text, pushes[:-1]) is parse_results(text, pushes * 2) is None
+
+
+def test_unreadable_message_spares_the_others_of_its_http_response():
     responses = [{"queue": "a", "body": {"message": "DEEP"}}, {"queue": "b", "body": {"message": ['"]}\\', {}]}}]
     text = json.dumps({"results": [{"responses": responses}]}).replace('"DEEP"', "[" * 500_000 + "]" * 500_000)
     deep, other = parse_results(text.encode())[0]["responses"]

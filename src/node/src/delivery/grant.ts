@@ -49,7 +49,13 @@ export interface Result {
   readonly pool: number;
   readonly number: number;
   readonly waited_ms?: number;
-  readonly responses: { queue: string; status: number; body: Consumed & Problem; retry_after?: number }[];
+  readonly responses: {
+    queue: string;
+    status: number;
+    body: Consumed & Problem;
+    retry_after?: number;
+    pushed?: number;
+  }[];
 }
 
 /** A way to one node for the grants of many pools. */

@@ -3,6 +3,7 @@ import { describe } from "../errors";
 import { type Channel, type Grant, type Offer, RECEIVE, receiveFailure, type Result, type Route } from "./grant";
 import { parse } from "../support/json";
 import type { Dialogue, Link } from "../network/link";
+import { addMessages, type Push } from "../network/pushes";
 import { DECLINED, responseOf } from "../transport/node";
 import type { RawResponse } from "../network/response";
 import { meaningOf } from "../transport/step";
@@ -117,7 +118,7 @@ export class Subscription implements Channel {
   private sendCredit(field: string): void {
     if (this.dialogue) return this.dialogue.note(`{${field}}`);
     const request = { ...RECEIVE, token: this.route.token, body: `{"subscription":"${this.id}",${field}}` };
-    this.dialogue = this.link.exchange(request, (json) => this.noted(json));
+    this.dialogue = this.link.exchange(request, (json, pushes) => this.noted(json, pushes));
     this.dialogue.response.then((reply) => this.replied(reply)).catch((failure: Error) => this.broke(failure.message));
   }
 
@@ -138,11 +139,19 @@ export class Subscription implements Channel {
     return now() - this.unansweredSince >= UNANSWERED_MS || [...this.open.values()].some(isOverdue);
   }
 
-  private noted(json: string): void {
+  private noted(json: string, pushes: Push[]): void {
     this.unansweredSince = Infinity;
     const { results = [] } = parse(json) as { results?: Result[] };
+    const responses = results.flatMap((it) => it.responses);
+    if (responses.reduce((sum, { pushed = 0 }) => sum + pushed, 0) !== pushes.length) {
+      return this.dialogue?.fail("a note does not match its pushes");
+    }
+    for (const { status, body, pushed = 0 } of responses) {
+      const own = pushes.splice(0, pushed);
+      if (status < 300) addMessages(body, own);
+    }
     this.deliver(results);
-    for (const { status, body } of results.flatMap((it) => it.responses)) {
+    for (const { status, body } of responses) {
       if (status < 300) continue;
       this.route.failed({ status, title: body.title });
       if (status === 503) this.link.noteUnavailable();

@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import { NoResponse, SILENT } from "./connection";
 import type { Exchange, Request } from "./exchange";
 import { askFrame, cancelFrame, endOfWaitFrame, FrameReader, noteFrame, type Reply } from "./frames";
+import type { Push } from "./pushes";
 import { after, now } from "../support/time";
 import { clearTimeout, setImmediate } from "../support/timers";
 import { BINARY, CLOSE, encodeMessage, MessageReader, PING, PONG } from "./websocket";
@@ -30,7 +31,7 @@ const NORMAL_CLOSURE = Buffer.of(0x03, 0xe8);
 
 interface OpenCall {
   readonly isPoll?: boolean;
-  readonly onNote?: (json: string) => void;
+  readonly onNote?: (json: string, pushes: Push[]) => void;
   readonly resolve: (reply: Reply) => void;
   readonly reject: (failure: NoResponse) => void;
 }
@@ -40,7 +41,7 @@ export interface Dialogue extends Exchange {
   readonly note: (json: string) => void;
   /** Asks for the reply now. */
   readonly end: () => void;
-  /** Whether a large frame has begun to arrive, and so may hold up the later ones. */
+  /** Whether a note or the reply has begun to arrive, and so may hold up the later ones. */
   readonly isReceiving: () => boolean;
 }
 
@@ -115,9 +116,10 @@ export class Link {
   takes(request: Request): boolean {
     const hasCapacity = this.calls.size < (request.waitMs ? MAX_WAITS : MAX_CALLS);
     const endsByItself = request.path !== "/receive";
+    const isExact = request.isPoll || !request.path.startsWith("/queue/consume/"); // pushes lack property labels
     const limit = this.gateway.requestMaxBytes;
     const fits = isSmall(request) && (limit === Infinity || Buffer.byteLength(request.body ?? "") <= limit);
-    return this.state === "open" && hasCapacity && endsByItself && fits && this.serves(request);
+    return this.state === "open" && hasCapacity && endsByItself && isExact && fits && this.serves(request);
   }
 
   exchange({ method, path, token, body = "", isPoll, onWritten }: Request, onNote?: OpenCall["onNote"]): Dialogue {
@@ -218,7 +220,7 @@ export class Link {
     if (!frame) return;
     if ("operations" in frame) return this.opened(frame.operations);
     this.hasCarried = true;
-    if ("note" in frame) this.calls.get(frame.id)?.onNote?.(frame.note);
+    if ("note" in frame) this.calls.get(frame.id)?.onNote?.(frame.note, frame.pushes);
     else this.replied(frame);
   }
 

@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 import uuid
 from abc import ABC, abstractmethod
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from .._errors import SelarasError, error_of
-from .._network.responses import NoResponse, Response, Unreadable, parse_json
+from .._network.pushes import with_messages
+from .._network.responses import NoResponse, Push, Response, Unreadable, parse_json
 from .._support.threads import now
 from .._transport.transport import Way
 from .loop import Loop
@@ -149,7 +150,7 @@ class Carrier(ABC):
         return Result(outcomes, True, result.get("waited_ms", 0) / 1000, pauses)
 
 
-def parse_results(text: bytes) -> list[dict[str, Any]] | None:
+def parse_results(text: bytes, pushes: Sequence[Push] = ()) -> list[dict[str, Any]] | None:
     """A message that Python cannot read makes the body of its own response an error, and spares the others."""
     try:
         note = parse_json(text)
@@ -161,7 +162,18 @@ def parse_results(text: bytes) -> list[dict[str, Any]] | None:
                 response["body"] = parse_json(bodies[response["body"]])
             except Unreadable as failure:
                 response["body"] = failure
-    return note.get("results", []) if isinstance(note, dict) else None
+    if not isinstance(note, dict):
+        return None
+    results: list[dict[str, Any]] = note.get("results", [])
+    taken = 0
+    for response in (it for result in results for it in result.get("responses", ()) if "pushed" in it):
+        own, taken = pushes[taken : taken + response["pushed"]], taken + response["pushed"]
+        try:
+            if response["status"] < 300 and isinstance(response["body"], dict):
+                response["body"] = with_messages(response["body"], own)
+        except Unreadable as failure:
+            response["body"] = failure
+    return results if taken == len(pushes) else None
 
 
 def _without_bodies(text: bytes) -> tuple[bytes, list[bytes]]:

@@ -9,6 +9,7 @@ from urllib.parse import quote, urlencode
 
 from .._errors import SelarasError
 from .._network.link import DECLINED
+from .._network.pushes import with_messages
 from .._network.responses import NoResponse, Reply, Request, Unreadable
 from .._support.threads import Cancelled, Flag, now, run_pooled_or_here
 from .._transport.transport import Way
@@ -134,7 +135,8 @@ class QueuePolls(_Polls):
         query = {"wait_ms": round(1000 * poll.wait), "max": grant.most, "poll_id": grant.poll_id}
         query |= {name: queue[name] for name in ("consumer", "visibility_ms")}
         path = f"/queue/consume/{segment(queue['queue'])}?{urlencode(query, quote_via=quote)}"
-        request = Request("POST", path, to_json(given(selector=queue.get("selector"))), self.way.authorization)
+        body = to_json(given(selector=queue.get("selector")))
+        request = Request("POST", path, body, self.way.authorization, is_poll=True)
         self._open.add(poll)
         if (link := self.way.link) and link.takes(request):
             call_id = link.start(request, lambda it: self._loop.post(partial(self._replied, poll, request, it)))
@@ -173,7 +175,7 @@ class QueuePolls(_Polls):
         if not isinstance(ending, Reply) or ending.status >= 300:
             return grant.fail(self._failure_in(ending))
         try:
-            body = ending.parse().body
+            body = with_messages(ending.parse().body, ending.pushes)
         except Unreadable as failure:
             return grant.fail(failure)
         except NoResponse as garbled:

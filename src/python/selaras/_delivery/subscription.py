@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import uuid
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
 from .._errors import SelarasError, UnavailableError
 from .._network.link import DECLINED, Link
-from .._network.responses import NoResponse, Reply, Request
+from .._network.responses import NoResponse, Push, Reply, Request
 from .._support.threads import now
 from .._transport.transport import Way
 from .._values import batches, to_json
@@ -103,7 +104,7 @@ class Subscription(Carrier):
         self._call_id = self._link.start(
             Request("POST", "/receive", to_json({"subscription": self._id, "credit": credit}), self._authorization),
             lambda outcome: self._loop.post(partial(self._replied, outcome)),
-            lambda text: self._loop.post(partial(self._heard, text)),
+            lambda text, pushes: self._loop.post(partial(self._heard, text, pushes)),
         )
         self._loop.later(_TICK_SECONDS, self._tick)
 
@@ -124,10 +125,10 @@ class Subscription(Carrier):
         for grant in [it for it in self._carried if now() - it.sent > _TICK_SECONDS]:  # the acknowledgement hangs
             self.give(grant)
 
-    def _heard(self, text: bytes) -> None:
+    def _heard(self, text: bytes, pushes: Sequence[Push]) -> None:
         self._quiet_ticks = 0
-        if (results := parse_results(text)) is None:
-            return self._break("a note is not JSON")
+        if (results := parse_results(text, pushes)) is None:
+            return self._break("a note is not JSON, or does not match its pushes")
         for each in results:
             grant = self._grants.get(each["pool"])
             if grant and grant.number == each["number"]:
@@ -150,7 +151,7 @@ class Subscription(Carrier):
         if isinstance(outcome, NoResponse):
             return self._end(self._failure_of(outcome))
         if outcome.status == 200:
-            self._heard(outcome.text)
+            self._heard(outcome.text, outcome.pushes)
             return self._end(None)
         if outcome.status == DECLINED:
             return self._end(None)

@@ -10,14 +10,15 @@ import ssl
 import sys
 import time
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
 from .._support.threads import now
 from .address import Address, hang_up
 from .frames import CANCEL, END_OF_WAIT, NOTE, PROTOCOL, REPLY, WELCOME, Frame, FrameReader, ask_frame, frame
-from .responses import NoResponse, Reply, Request
+from .pushes import read_push
+from .responses import NoResponse, Push, Reply, Request
 from .websocket import BINARY, CLOSE, PING, PONG, READ_BYTES, MessageReader, ProtocolError, encode, receive, upgrade
 
 DECLINED = 0
@@ -39,11 +40,12 @@ _TOO_BIG = (1009).to_bytes(2, "big")
 _LIMITED_REQUEST_BYTES = (1000, 30_000)
 _UNSENT_MAX_BYTES = 8 << 20
 _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
+_OnNote = Callable[[bytes, Sequence[Push]], object]
 
 
 class _OpenCall(NamedTuple):
     on_end: Callable[[Reply | NoResponse], object]
-    on_note: Callable[[bytes], object]
+    on_note: _OnNote | None
 
 
 class Link:
@@ -97,15 +99,16 @@ class Link:
         is_small = len(request.path) + len(request.data or b"") <= self._address.link_request_max_bytes
         is_own_token = bool(request.authorization) or not self._has_token
         ends_with_reply = request.path != "/receive"  # on a link, that call stays open and sends notes
-        fits = has_capacity and is_small and is_own_token and ends_with_reply
+        is_exact = request.is_poll or not request.path.startswith("/queue/consume/")  # pushes lack property labels
+        fits = has_capacity and is_small and is_own_token and ends_with_reply and is_exact
         return fits and self.offers(request.method, request.path)
 
     def is_receiving(self, call_id: int) -> bool:
-        """Whether a large frame of the call has begun to arrive, and so may hold up its later ones."""
+        """Whether a note or the reply has begun to arrive, and so may hold up the call's later ones."""
         return self._frames.has_begun(call_id)
 
     def start(
-        self, request: Request, on_end: Callable[[Reply | NoResponse], object], on_note: Callable[[bytes], object] = id
+        self, request: Request, on_end: Callable[[Reply | NoResponse], object], on_note: _OnNote | None = None
     ) -> int:
         """Returns the id of the call. The listeners must not block. `on_end` is called once, unless it is cancelled."""
         call_id = next(self._ids) % 0x7FFFFFFF + 1
@@ -244,18 +247,19 @@ class Link:
                 self._received(whole)
 
     def _received(self, received: Frame) -> None:
+        pushes = [read_push(it) for it in received.pushes]
         if received.kind == WELCOME:
-            self._operations = {received.string().decode(errors="replace") for _ in range(received.number())}
+            self._operations = {received.text() for _ in range(received.number())}
         elif received.kind == REPLY:
-            status, retry_after = received.number(), received.string().decode(errors="replace")
+            status, retry_after = received.number(), received.text()
             is_leaving, text = received.number(), received.string()
             self._is_retired |= bool(is_leaving)
             self.has_replied = True
             if call := self._calls.pop(received.call_id, None):
-                call.on_end(Reply(status, retry_after, text))
+                call.on_end(Reply(status, retry_after, text, pushes))
         elif received.kind == NOTE:
             self.has_replied = True
-            if call := self._calls.get(received.call_id):
-                call.on_note(received.string())
+            if (call := self._calls.get(received.call_id)) and call.on_note:
+                call.on_note(received.string(), pushes)
         else:
             raise ProtocolError(f"a frame has the unexpected type {received.kind}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import ssl
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -20,6 +21,8 @@ class Request(NamedTuple):
     data: bytes | None
     authorization: str
     """The value of the header, or an empty string."""
+    is_poll: bool = False
+    """Whether it is the consume call of a worker, which takes its messages as pushes too."""
 
 
 @dataclass(frozen=True)
@@ -29,12 +32,20 @@ class Response:
     retry_after: float
 
 
+class Push(NamedTuple):
+    """A message that has come in a frame of its own, and whose body is not parsed yet."""
+
+    fields: dict[str, Any]
+    content: bytes
+
+
 class Reply(NamedTuple):
     """A response whose body is not parsed yet."""
 
     status: int
     retry_after: str
     text: bytes
+    pushes: Sequence[Push] = ()
 
     def parse(self) -> Response:
         body = parse_json(self.text)

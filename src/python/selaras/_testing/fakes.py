@@ -153,7 +153,7 @@ class _RecordingNode(Node):
     def ask(
         self, request: Request, timeout: float, cancel: Flag, wait: float = 0, on_overdue: object = None
     ) -> Response:
-        method, path, data, _ = request
+        method, path, data, *_ = request
         if self.outcome:
             return Response(200, self.outcome, 0)
         if path.startswith("/job/") and "?wait_ms=" in path:
