@@ -170,6 +170,14 @@ function states.split_batch(p, token)
   return true
 end
 
+function states.split_batches_if(p, is_wanted_token)
+  for _, token in ipairs(redis.call('HKEYS', p.BATCHES)) do
+    if is_wanted_token(token) then
+      states.split_batch(p, token)
+    end
+  end
+end
+
 -- Splits the batches whose leases end before a time.
 function states.split_batches(p, time)
   local all, earliest = redis.call('HGETALL', p.BATCHES), nil

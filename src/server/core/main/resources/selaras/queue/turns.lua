@@ -12,6 +12,7 @@
 --   knock:<program>  of a program that stands by: the times of its first call, of its first call since it last paused,
 --                    and of its latest call
 --   doubt:<program>  of a program that holds messages: since when others have waited for its heartbeat
+--   closed:<token>   of a poll that was withdrawn. If it arrives late, it takes no turn and no message
 --   ASKED            the time when a program that stands by last asked, which the others answer with a heartbeat
 --   ACTIVE           the id of the active consumer, in a queue that has only one
 local leases = require 'queue/leases'
@@ -37,6 +38,11 @@ function turns.record_heartbeat(p, program)
   if leases.program_of(redis.call('GET', p.ACTIVE)) == program then
     redis.call('PEXPIRE', p.ACTIVE, KEPT_MS)
   end
+end
+
+-- A node gives up on a silent client long before the mark expires.
+function turns.close_poll(p, first_token)
+  redis.call('SET', p:closed_poll(first_token), 1, 'PX', KEPT_MS, 'NX')
 end
 
 function turns.close(p, consumer)

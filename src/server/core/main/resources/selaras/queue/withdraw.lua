@@ -11,7 +11,7 @@ local leases = require 'queue/leases'
 local states = require 'queue/states'
 
 local p = require('queue/partition').open(args)
-local PAGE, CLOSED_MS = 500, 30000 -- a node gives up on a silent client much sooner
+local PAGE = 500
 
 local function is_withdrawn(token)
   for i, prefix in ipairs(args.prefixes) do
@@ -25,13 +25,9 @@ end
 
 if args.cursor == '0' then
   for _, token in ipairs(args.firsts) do
-    redis.call('SET', p:closed_poll(token), 1, 'PX', CLOSED_MS, 'NX')
+    require('queue/turns').close_poll(p, token)
   end
-  for _, token in ipairs(redis.call('HKEYS', p.BATCHES)) do
-    if is_withdrawn(token) then
-      states.split_batch(p, token)
-    end
-  end
+  states.split_batches_if(p, is_withdrawn)
 end
 
 local is_passed = require('store/set-of')(args.staying) -- by sequence; a scan can return a message twice

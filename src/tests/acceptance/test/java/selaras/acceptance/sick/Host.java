@@ -67,7 +67,7 @@ final class Host implements AutoCloseable {
   String redisCommands() throws IOException {
     return history.scan(Area.REDIS).stream()
         .filter(file -> file.path().toString().endsWith(".incr.aof"))
-        .max(Comparator.comparing(file -> file.path().toFile().lastModified()))
+        .max(Comparator.comparingLong(file -> file.path().toFile().lastModified()))
         .map(file -> new String(file.bytes(), StandardCharsets.ISO_8859_1))
         .orElse("");
   }

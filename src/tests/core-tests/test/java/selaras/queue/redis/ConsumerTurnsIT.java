@@ -18,6 +18,7 @@ import selaras.queue.Delivery;
 import selaras.queue.LeaseOutcome;
 import selaras.queue.policy.ConsumerName;
 import selaras.queue.policy.PacePolicy;
+import selaras.queue.policy.PollWithdrawnException;
 import selaras.queue.policy.QueuePolicy;
 import selaras.queue.policy.RetryPolicy;
 import selaras.queue.policy.StandbyException;
@@ -162,7 +163,7 @@ final class ConsumerTurnsIT extends QueueOnOneNode {
     produce(2);
     close(first, Optional.of("late"));
 
-    assertThatThrownBy(() -> poll(first, "late")).isInstanceOf(StandbyException.class);
+    assertThatThrownBy(() -> poll(first, "late")).isInstanceOf(PollWithdrawnException.class);
 
     assertThat(ask(second)).containsExactly("1", "2");
   }
