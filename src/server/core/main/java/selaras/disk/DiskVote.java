@@ -1,5 +1,7 @@
 package selaras.disk;
 
+import static java.util.function.Predicate.not;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -83,14 +85,14 @@ public final class DiskVote {
     List<NodeId> outvoted =
         times.keySet().stream().filter(it -> fasterThan(it).size() > members.size() / 2).toList();
     outvoted.forEach(member -> slowAt.put(member, now));
-    current.ifPresent(member -> follow(member, outvoted.contains(member), now));
+    current.ifPresent(member -> follow(member, outvoted.contains(member), members.size(), now));
     return new DiskVerdict(
         Map.copyOf(times),
         Set.copyOf(slowAt.keySet()),
         current.filter(it -> outvoted.contains(it) && now - leavesAt >= 0).map(this::handover));
   }
 
-  private void follow(NodeId current, boolean isSlow, long now) {
+  private void follow(NodeId current, boolean isSlow, int members, long now) {
     if (!holder.equals(Optional.of(current))) {
       former = holder.filter(any -> !isSlow);
       holder = Optional.of(current);
@@ -99,7 +101,8 @@ public final class DiskVote {
       isOnTrial = false;
     }
     // the former holder's last report may arrive after the handover
-    isOnTrial |= now - heldSince <= FRESH && former.filter(slowAt::containsKey).isPresent();
+    isOnTrial |=
+        now - heldSince <= FRESH && former.filter(it -> wasSlow(it, current, members)).isPresent();
     if (isOnTrial && (isSlow || now - heldSince > TRIAL)) {
       long stay = isSlow ? nextStay : 0;
       leavesAt = now + stay;
@@ -110,6 +113,14 @@ public final class DiskVote {
     if (!slowAt.containsKey(current) && leavesAt - now < NOTICE) {
       leavesAt = now + NOTICE;
     }
+  }
+
+  /** The successor counts as faster, because its times may show the role's load by now. */
+  private boolean wasSlow(NodeId member, NodeId successor, int members) {
+    return slowAt.containsKey(member)
+        || (reports.containsKey(member)
+            && fasterThan(member).stream().filter(not(successor::equals)).count()
+                >= Math.max(1, members / 2));
   }
 
   private DiskVerdict.Handover handover(NodeId from) {

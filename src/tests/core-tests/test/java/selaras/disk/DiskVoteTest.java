@@ -60,6 +60,13 @@ final class DiskVoteTest {
   }
 
   @Test
+  void successorThatMissesAReportOfTheSlowHolder_keepsTheRole() {
+    var world = new DiskSimulation(453_378_758, 40, (n, it) -> n == it.holder ? 100 : 2);
+
+    assertThat(world.moves).hasSize(1);
+  }
+
+  @Test
   void probesThatQueueBehindTheRolesSyncs_moveNothing() {
     assertMoves((n, world) -> n == world.holder ? 30 : 10);
   }
