@@ -17,6 +17,8 @@ local function explain_failed_part(p, join)
   local name, state, reason, its_error = parts.first_failed(p, join)
   if its_error ~= '' and (reason == 'join_failed' or reason == 'part_failed') then
     return its_error
+  elseif reason == 'duplicate' then -- in place of an error, it has the id of the job that it has joined
+    its_error = unescape(its_error)
   end
   return describe_part(name) .. ' did not succeed (' .. state .. ', ' .. reason .. ')'
     .. (its_error ~= '' and ': ' .. its_error or '')

@@ -1,5 +1,7 @@
 package selaras.join.redis;
 
+import static selaras.queue.redis.PartitionCalls.nameOf;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -197,7 +199,8 @@ final class PartsReader {
 
   private static JobStatus status(String outcome) {
     String[] fields = outcome.split(":", 3);
-    return new JobStatus(JobState.of(fields[0]), fields[1], fields[2]);
+    String value = fields[1].equals(JobStatus.DUPLICATE) ? nameOf(fields[2]) : fields[2];
+    return new JobStatus(JobState.of(fields[0]), fields[1], value);
   }
 
   private Optional<ArchivePage> numbered(long number) {

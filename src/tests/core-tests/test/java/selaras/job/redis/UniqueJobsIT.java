@@ -1,6 +1,8 @@
 package selaras.job.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static selaras.join.JoinCaller.ANYBODY;
+import static selaras.queue.redis.JobNode.HOUR;
 import static selaras.queue.redis.JobNode.job;
 
 import java.time.Duration;
@@ -11,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.job.JobName;
+import selaras.join.NewJoin;
+import selaras.join.NewPart;
 import selaras.queue.Consume;
 import selaras.queue.Delivery;
 import selaras.queue.LeaseCommand;
@@ -115,6 +119,20 @@ class UniqueJobsIT extends JobFixture {
     var save = new LeaseCommand.Extend(receipt, Optional.empty(), "", checkpoint, false, NONE);
     node.work.settle(pages, save).join();
     node.work.settle(pages, new LeaseCommand.HandBack(receipt, NONE)).join();
+  }
+
+  @Test
+  void joinOverADuplicate_namesTheJoinedJobAsItsProducerDid() {
+    submit("a:1", FINISHED);
+    submit("b", new Uniqueness(false, true));
+    var join = new JobName(reports, "j");
+    node.joins.create(new NewJoin(join, Optional.empty(), HOUR, false, true), ANYBODY);
+    node.joins.add(join, List.of(new NewPart(new JobName(pages, "b"), Optional.empty())), ANYBODY);
+
+    node.joins.seal(join);
+    tend();
+
+    assertThat(node.read(reports, "j").status().error()).endsWith("(cancelled, duplicate): a:1");
   }
 
   @Test
