@@ -1,5 +1,7 @@
 package selaras.queue.dispatch;
 
+import static java.util.stream.Collectors.partitioningBy;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -177,16 +179,26 @@ final class Turns {
     if (open.rounds > 0 && candidates.stream().anyMatch(Turns::hasNews)) {
       candidates.removeIf(it -> !hasNews(it)); // they have had the first round of this grant
     }
-    Map<Member, Integer> credit =
-        pool.shares.divide(
-            Math.min(open.credit(), limits.leaseMax()),
-            candidates,
-            it -> open.grant.limitOf(it.queue.name()));
+    Map<Member, Integer> credit = divide(pool, candidates);
     credit.entrySet().removeIf(it -> !lease(it.getKey(), it.getValue(), true));
     open.rounds += credit.isEmpty() ? 0 : 1;
     if (credit.isEmpty() && !candidates.isEmpty()) {
       changed.accept(pool); // those wait for bytes now, and others may have messages
     }
+    return credit;
+  }
+
+  /** The lease of a refused queue only reports that, so its priority takes nothing from others. */
+  private Map<Member, Integer> divide(Pool pool, List<Member> candidates) {
+    Map<Boolean, List<Member>> byRefusal =
+        candidates.stream().collect(partitioningBy(it -> it.mustLook && it.queue.isRefused()));
+    List<Member> refused = byRefusal.get(true);
+    List<Member> others = byRefusal.get(false);
+    int total = Math.min(pool.open.credit(), limits.leaseMax());
+    int reports = Math.min(refused.size(), others.isEmpty() ? total : total / 2);
+    Map<Member, Integer> credit =
+        pool.shares.divide(total - reports, others, it -> pool.open.grant.limitOf(it.queue.name()));
+    refused.subList(0, reports).forEach(it -> credit.put(it, 1));
     return credit;
   }
 
