@@ -277,8 +277,9 @@ final class ClientCasesIT extends ClientCases {
   void worker_responseWithMessageIsLost_getsItAsItsFirstDelivery() throws Exception {
     each(
         driver -> {
-          driver.run("send", "to:'$',message:1");
-          driver.network.loseResponseWith("receipt");
+          int body = 987_654_321;
+          driver.run("send", "to:'$',message:" + body);
+          driver.network.loseMessage(body);
 
           driver.run("worker", "queue:'$',lease_ms:600000");
 

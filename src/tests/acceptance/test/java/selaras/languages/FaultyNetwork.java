@@ -58,6 +58,11 @@ public final class FaultyNetwork implements AutoCloseable {
     toLose.set('"' + member + '"');
   }
 
+  /** Does the same to the next response or push frame that carries this message. */
+  void loseMessage(int body) {
+    toLose.set(Integer.toString(body));
+  }
+
   /** Does the same to the response to the next request that has this member. */
   void loseResponseTo(String member) {
     toLeaveUnanswered.set('"' + member + '"');
