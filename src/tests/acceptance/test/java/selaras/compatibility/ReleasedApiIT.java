@@ -39,6 +39,9 @@ final class ReleasedApiIT {
               "selaras\\.connector\\.(client|config|gson|health|link|payara|provider|recovery|selector)\\..*",
               "selaras\\.jms\\.(context|destination|message|session|transaction)\\..*"));
 
+  /** An optional dependency of the test kit, which no released type uses. */
+  private static final Pattern ARQUILLIAN = Pattern.compile("org\\.jboss\\.arquillian\\..*");
+
   @ParameterizedTest
   @ValueSource(strings = {"client", "jms", "connector", "spring-boot-starter", "testing"})
   void library_keepsTheTypesOfTheRelease(String library) {
@@ -65,6 +68,7 @@ final class ReleasedApiIT {
         .getExcludes()
         .add((ClassFilter) type -> INTERNAL.matcher(type.getName()).matches());
     options.getClassPathEntries().add(current.toString());
+    options.getIgnoreMissingClasses().setIgnoreMissingClassRegularExpression(List.of(ARQUILLIAN));
     List<JApiClass> types =
         new JarArchiveComparator(options).compare(archive(released), archive(current));
     // removes the members that programs cannot use, which the comparison also judges
