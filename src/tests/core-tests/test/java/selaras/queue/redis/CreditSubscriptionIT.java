@@ -214,13 +214,10 @@ class CreditSubscriptionIT {
             });
     Client client = new Client(closed, queue("limited", 5, 1), queue("open"));
 
-    GrantResult refusal = client.grant(3).result();
-    GrantResult result =
-        client.grant(3, LONG, Map.of(prefix + "closed", 0, prefix + "limited", 1)).result();
+    GrantResult result = client.grant(4, LONG, Map.of(prefix + "limited", 1)).result();
 
-    assertThat(refusal.responses())
-        .singleElement()
-        .matches(it -> it instanceof GrantResult.Refused refused && refused.why() == forbidden);
+    assertThat(result.responses())
+        .anyMatch(it -> it instanceof GrantResult.Refused refused && refused.why() == forbidden);
     assertThat(deliveries(result))
         .extracting(it -> it.message().body())
         .containsExactly("1", "2", "2");
