@@ -194,6 +194,7 @@ final class ConsumerSteps {
               keepsPicked ? List.of(lease.receipt().messageId()) : List.of(),
               Owner.NOBODY,
               lease.command().caller().consumer().map(Consume.Named::name));
+      trial.withdrawnPolls.add(poll);
       Predicate<String> isKept = it -> keepsPicked && it.equals(lease.modelReceipt());
       assertThat(Futures.await(trial.node().work.withdraw(trial.name(lease.queue()), command)))
           .isEqualTo(

@@ -23,6 +23,7 @@ import selaras.queue.MessageTerms;
 import selaras.queue.QueueBusyException;
 import selaras.queue.inspection.MessageState;
 import selaras.queue.policy.ConsumerName;
+import selaras.queue.policy.PollWithdrawnException;
 import selaras.queue.policy.StandbyException;
 import selaras.selector.Selector;
 
@@ -271,9 +272,15 @@ record Receive(
 
   /** A repetition gets the messages that it still holds, and none that another one could have. */
   private void repeat(Trial trial, Consume command, List<Delivery> got, List<Lease> leases) {
-    List<Delivery> again =
-        withoutNames(
-            await(trial, trial.node().work.consume(trial.name(queue), command)).orElseThrow());
+    List<Delivery> again;
+    try {
+      again =
+          withoutNames(
+              await(trial, trial.node().work.consume(trial.name(queue), command)).orElseThrow());
+    } catch (PollWithdrawnException refused) {
+      assertThat(trial.withdrawnPolls).contains(command.caller().pollId().orElseThrow());
+      return;
+    }
     List<Delivery> first = withoutNames(got);
     assertThat(again).allMatch(first::contains);
     for (int i = 0; i < got.size(); i++) {

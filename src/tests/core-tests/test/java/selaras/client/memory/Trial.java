@@ -61,6 +61,8 @@ final class Trial {
   /** Calls that can be made again under their request ids, and then change nothing. */
   final List<Runnable> repeatable = new ArrayList<>();
 
+  final Set<String> withdrawnPolls = new HashSet<>();
+
   final QueueCalls queues = new QueueCalls();
   final TopicCalls topics = new TopicCalls(queues);
   final TransactionCalls transactions = new TransactionCalls(queues, topics);
