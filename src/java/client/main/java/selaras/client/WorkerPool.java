@@ -13,7 +13,7 @@ import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.Messaging;
 import selaras.client.messaging.Worker;
 import selaras.client.queue.PoolShare;
-import selaras.client.receive.SharedCredit;
+import selaras.client.receive.CreditPool;
 
 /**
  * Runs the handlers of many queues under one limit, such as the size of a database pool. A message
@@ -33,7 +33,7 @@ public final class WorkerPool implements Subscription {
   private final Messaging messaging;
   private final int concurrency;
   private final HandlerPool handlers;
-  private final SharedCredit credit;
+  private final CreditPool credit;
   private final Map<String, Member> members = new ConcurrentHashMap<>();
   private final Map<Worker, Subscription> unfinished = new ConcurrentHashMap<>();
   private boolean isClosed;
@@ -47,7 +47,7 @@ public final class WorkerPool implements Subscription {
     this.workers = workers;
     this.messaging = messaging;
     this.concurrency = concurrency;
-    this.credit = messaging.subscription().newSharedCredit(concurrency, this::capacity);
+    this.credit = messaging.subscription().newPool(concurrency, this::capacity);
     this.handlers = new HandlerPool(concurrency, parts.workers(), credit::wake);
   }
 
@@ -132,7 +132,7 @@ public final class WorkerPool implements Subscription {
       throw new IllegalStateException("the pool is closed");
     } else if (members.containsKey(queue)) {
       throw new IllegalStateException("the pool already has a handler for " + queue);
-    } else if (members.size() == SharedCredit.MAX_QUEUES) {
+    } else if (members.size() == CreditPool.MAX_QUEUES) {
       throw new IllegalStateException("a pool is limited to " + members.size() + " queues");
     }
     Worker worker = newWorker(queue, share, handler);
@@ -143,9 +143,7 @@ public final class WorkerPool implements Subscription {
   private Worker newWorker(String queue, PoolShare share, Worker.Handler handler) {
     int limit = Math.min(share.concurrency(), concurrency);
     MessageSource source =
-        messaging
-            .workerSource(queue)
-            .subscribed(() -> credit.join(queue, share.priority(), share.weight()));
+        messaging.workerSource(queue).inPool(credit, share.priority(), share.weight());
     var running =
         new RunningHandlers(queue, () -> Math.min(limit, concurrency - stuckBeside(queue)));
     return workers.newWorker(source, limit, running, onEnd -> handlers.part(limit, onEnd), handler);

@@ -76,14 +76,8 @@ final class ClusterConnections implements AutoCloseable {
         subscriptions.computeIfAbsent(
             transport, it -> new SharedSubscription(it, delayedTasks, clock));
     return new MessageSource(
-            transport,
-            delayedTasks,
-            clock,
-            settings.queue(),
-            settings.visibility(),
-            settings.requestTimeout())
-        .named()
-        .subscribed(subscription::newSeat);
+            subscription, settings.queue(), settings.visibility(), settings.requestTimeout())
+        .named();
   }
 
   /**

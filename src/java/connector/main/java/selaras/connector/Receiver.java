@@ -30,9 +30,6 @@ final class Receiver implements Recipient {
   /** How long a container may refuse the first endpoint before that is logged as a failure. */
   private static final Duration DEPLOYMENT_GRACE = Duration.ofMinutes(2);
 
-  /** A bean with a shorter wait wants its queue checked that often. */
-  private static final Duration MIN_PATIENT_WAIT = Duration.ofSeconds(2);
-
   private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
   private final MessageSource source;
@@ -66,11 +63,9 @@ final class Receiver implements Recipient {
     this.loop = new ConsumeLoop(source, loopSettings(name, settings), this);
   }
 
-  /** Returns settings with which a poll has time for each node in turn. */
   static LoopSettings loopSettings(String name, ActivationSettings bean) {
-    Duration round =
-        bean.requestTimeout().plus(bean.pollWait()).multipliedBy(bean.nodes().size() + 1L);
-    return new LoopSettings(name, LOG, bean.maxConcurrency(), bean.pollWait(), round, true);
+    return new LoopSettings(
+        name, LOG, bean.maxConcurrency(), bean.pollWait(), bean.requestTimeout());
   }
 
   ConsumeLoop loop() {
@@ -144,11 +139,6 @@ final class Receiver implements Recipient {
     /** Does nothing: the adapter is stopped as well, and that ends the creation. */
     @Override
     public void release() {}
-  }
-
-  @Override
-  public Duration grantWait(Duration pollWait) {
-    return pollWait.compareTo(MIN_PATIENT_WAIT) < 0 ? pollWait : pollWait.plus(GRANT_MARGIN);
   }
 
   @Override

@@ -26,6 +26,7 @@ import selaras.client.http.DelayedTasks;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.UnfinishedCommit;
+import selaras.client.receive.SharedSubscription;
 import selaras.client.xa.BranchResource;
 import selaras.client.xa.Container;
 import selaras.client.xa.TransactedCalls;
@@ -74,7 +75,10 @@ class DeliveryTransactionTest {
             time.getAsLong(),
             time.getAsLong());
     return new MessageSource(
-            service, tasks, time, "orders", Duration.ofSeconds(30), Duration.ofSeconds(1))
+            new SharedSubscription(service, tasks, time),
+            "orders",
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(1))
         .messages(answer)
         .get(0);
   }

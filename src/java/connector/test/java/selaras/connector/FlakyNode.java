@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import selaras.client.InMemoryCluster;
+import selaras.client.ReceiveOverHttp;
 import selaras.client.Selaras;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
@@ -92,7 +93,9 @@ final class FlakyNode implements AutoCloseable {
 
   private void carryOut(HttpExchange exchange, ApiCall call)
       throws IOException, InterruptedException, ExecutionException {
-    Answer answer = service.send(call, TIMEOUTS).get();
+    boolean receives = call.target().segments().equals(List.of("receive"));
+    Answer answer =
+        (receives ? ReceiveOverHttp.of(service, call) : service.send(call, TIMEOUTS)).get();
     JsonObject body = answer.body().deepCopy();
     MEMBERS.stream().filter(it -> !body.has(it)).forEach(it -> body.addProperty(it, "any"));
     if (body.has("results") && chance.of(0.03)) {

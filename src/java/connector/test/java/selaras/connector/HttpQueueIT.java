@@ -70,10 +70,10 @@ class HttpQueueIT {
               .computeIfAbsent(
                   exchange.getLocalAddress().getPort(), port -> new CopyOnWriteArrayList<>())
               .add(exchange.getRequestURI().getPath());
-          respond(exchange, status, body);
+          boolean isResult = status == 200 && exchange.getRequestURI().getPath().equals("/receive");
+          respond(exchange, status, isResult ? GrantResults.of(exchange, body) : body);
         });
-    // like a 0.9 node, so that the consumer makes plain consume calls
-    node.createContext("/receive", exchange -> respond(exchange, 404, NO_SUCH_PATH));
+    node.createContext("/link", exchange -> respond(exchange, 404, NO_SUCH_PATH));
     node.start();
     nodes.add(node);
     return node.getAddress().getPort();
@@ -105,8 +105,8 @@ class HttpQueueIT {
   @Test
   @Timeout(20)
   void consume_firstNodeRefuses_asksTheNext() throws Exception {
-    int busy = node("/queue/consume/orders", 429, problem("too many waiters"));
-    int other = node("/queue/", 200, MESSAGE); // also takes the withdrawal of the repeated poll
+    int busy = node("/receive", 429, problem("too many waiters"));
+    int other = node("/receive", 200, MESSAGE);
 
     assertThat(polls(busy, other).next().message())
         .satisfies(
@@ -121,8 +121,8 @@ class HttpQueueIT {
   @Test
   @Timeout(20)
   void ack_firstNodeHasRefusedToGiveMessages_isSentToTheOneThatGaveThem() throws Exception {
-    int stranger = node("/queue/", 401, problem("unauthorized"));
-    int other = node("/queue/", 200, MESSAGE);
+    int stranger = node("/", 401, problem("unauthorized"));
+    int other = node("/", 200, MESSAGE);
     SinglePolls polls = polls(stranger, other);
     MessageLease message = polls.next().message();
     Pause.of(FIRST_REST);
@@ -131,21 +131,19 @@ class HttpQueueIT {
     message.settled().get();
     polls.next();
 
-    assertThat(asked.get(stranger)).containsExactly("/queue/consume/orders");
+    assertThat(asked.get(stranger))
+        .filteredOn(path -> !path.equals("/role"))
+        .containsExactly("/receive");
     assertThat(asked.get(other))
-        .filteredOn(path -> !path.matches("/queue/(nack|extend)/orders"))
-        .containsExactly(
-            "/queue/consume/orders", // a repetition, whose response is withdrawn
-            "/queue/consume/orders",
-            "/queue/ack/orders",
-            "/queue/consume/orders");
+        .filteredOn(path -> !path.matches("/role|/queue/extend/orders"))
+        .containsExactly("/receive", "/queue/ack/orders", "/receive");
   }
 
   @Test
   @Timeout(20)
   void consume_eachNodeRefuses_failsAtOnceAndSaysWhy() throws Exception {
-    int one = node("/queue/consume/orders", 403, problem("forbidden"));
-    int other = node("/queue/consume/orders", 403, problem("forbidden"));
+    int one = node("/receive", 403, problem("forbidden"));
+    int other = node("/receive", 403, problem("forbidden"));
 
     assertThat(polls(one, other).firstWarning()).contains("403 forbidden");
   }

@@ -13,8 +13,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,12 +24,12 @@ import selaras.testing.Eventually;
 final class ManyListenersTest {
   private static final List<String> QUEUES = IntStream.range(0, 10).mapToObj(i -> "q" + i).toList();
   private static final Duration LONG = Duration.ofMinutes(1);
-  private static final String PROBLEM = "{'type':'urn:selaras:problem:%s'}";
+  private static final String PROBLEM =
+      "{'type':'urn:selaras:problem:%s','may_have_been_applied':false}";
 
   private final ClusterConnections connections = new ClusterConnections();
-  private final Set<String> started = ConcurrentHashMap.newKeySet();
-  private final Set<String> probing = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger refusalsSinceStart = new AtomicInteger();
+  private final AtomicInteger sharedRefusals = new AtomicInteger();
+  private final AtomicInteger queueCalls = new AtomicInteger();
   private final HttpServer node;
   private final List<URI> nodes;
 
@@ -39,7 +37,7 @@ final class ManyListenersTest {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 100);
     node.createContext("/", it -> respond(it, 404, PROBLEM.formatted("not-found")));
     node.createContext("/receive", this::refuse);
-    node.createContext("/queue/consume/", this::consume);
+    node.createContext("/queue/", this::count);
     node.start();
     nodes = List.of(URI.create("http://127.0.0.1:" + node.getAddress().getPort()));
   }
@@ -52,23 +50,15 @@ final class ManyListenersTest {
 
   private void refuse(HttpExchange call) throws IOException {
     String grants = new String(call.getRequestBody().readAllBytes(), UTF_8);
-    QUEUES.stream()
-        .filter(it -> grants.matches(".*\"wait_ms\":\\d{2,},\"queues\":\\[[^\\]]*\"" + it + "\".*"))
-        .forEach(started::add);
-    if (started.size() == QUEUES.size()) {
-      refusalsSinceStart.incrementAndGet();
+    if (QUEUES.stream().allMatch(it -> grants.contains('"' + it + '"'))) {
+      sharedRefusals.incrementAndGet();
     }
     respond(call, 503, PROBLEM.formatted("node-stops"));
   }
 
-  /** Serves a consumer until it has asked to wait. Its later calls get no response. */
-  private void consume(HttpExchange call) throws IOException {
-    String queue = call.getRequestURI().getPath().replace("/queue/consume/", "");
-    if (started.contains(queue)) {
-      probing.add(queue);
-    } else {
-      respond(call, 200, "{'success':true,'queue':'" + queue + "','status':'empty'}");
-    }
+  private void count(HttpExchange call) throws IOException {
+    queueCalls.incrementAndGet();
+    respond(call, 404, PROBLEM.formatted("not-found"));
   }
 
   private static void respond(HttpExchange call, int status, String json) throws IOException {
@@ -78,22 +68,17 @@ final class ManyListenersTest {
     call.close();
   }
 
-  private void assertThatFewProbe() {
-    Eventually.holds(
-        "all were refused repeatedly",
-        LONG,
-        () ->
-            (refusalsSinceStart.get() > 4 && !probing.isEmpty())
-                || probing.size() == QUEUES.size());
-    assertThat(probing).hasSizeLessThan(QUEUES.size());
+  private void assertThatTheyShareTheirCalls() {
+    Eventually.holds("all are refused together", LONG, () -> sharedRefusals.get() > 2);
+    assertThat(queueCalls).hasValue(0);
   }
 
   @Test
-  void beans_takeTurnsToFindTheCause() {
+  void beans_retryTogether() {
     List<QueueConsumer> beans = QUEUES.stream().map(this::bean).toList();
     try {
       beans.forEach(QueueConsumer::start);
-      assertThatFewProbe();
+      assertThatTheyShareTheirCalls();
     } finally {
       beans.forEach(QueueConsumer::stop);
     }
@@ -116,11 +101,11 @@ final class ManyListenersTest {
   }
 
   @Test
-  void jmsListeners_takeTurnsToFindTheCause() {
+  void jmsListeners_retryTogether() {
     var client = connections.client(nodes, Optional.empty(), Optional.empty());
     try (JMSContext jms = new SelarasConnectionFactory(client).createContext()) {
       QUEUES.forEach(it -> jms.createConsumer(jms.createQueue(it)).setMessageListener(any -> {}));
-      assertThatFewProbe();
+      assertThatTheyShareTheirCalls();
     }
   }
 }

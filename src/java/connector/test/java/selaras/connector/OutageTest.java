@@ -65,7 +65,7 @@ class OutageTest {
   /** Responds with a new message each time, unless the call is to be refused. */
   private void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    if (path.equals("/link") || path.equals("/receive")) {
+    if (path.equals("/link")) {
       byte[] unknown =
           "{\"type\":\"urn:selaras:problem:not-found\",\"detail\":\"no such path\"}"
               .getBytes(StandardCharsets.UTF_8);
@@ -82,7 +82,10 @@ class OutageTest {
           {"success":true,"queue":"orders","message_id":"%d","receipt":"r","deliveries":1,\
           "message":0}
           """;
-      answer = message.formatted(given.incrementAndGet());
+      answer =
+          path.equals("/receive")
+              ? GrantResults.of(exchange, message.formatted(given.incrementAndGet()))
+              : message.formatted(0);
     } else {
       refused.incrementAndGet();
     }
@@ -102,7 +105,7 @@ class OutageTest {
             1,
             Optional.of(Duration.ZERO),
             Duration.ZERO,
-            Duration.ofSeconds(5),
+            Duration.ofSeconds(1),
             STOP);
     QueueConsumer consumer =
         new QueueConsumer(
@@ -120,7 +123,9 @@ class OutageTest {
   @Test
   void consume_outageBeginsAndEnds_isLoggedOnceEach() {
     QueueConsumer consumer = start();
-    Eventually.holds("asked again", () -> refused.get() > 3);
+    Eventually.holds("it is logged", () -> !lines.isEmpty());
+    int soFar = refused.get();
+    Eventually.holds("asked again", () -> refused.get() > soFar + 3);
     assertThat(lines).containsExactly(Level.WARNING);
 
     refuses = path -> false;

@@ -1,7 +1,5 @@
 package selaras.connector;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -19,18 +17,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 import selaras.client.messaging.MessageSource;
+import selaras.client.receive.SharedSubscription;
 
 /**
  * A cluster with one queue that loses or delays requests and responses at random. A lost call is
@@ -40,8 +39,6 @@ import selaras.client.messaging.MessageSource;
  * @see #acknowledge
  */
 final class QueueInMemory implements Transport {
-  private static final Pattern MOST = Pattern.compile("max=(\\d+)");
-
   /** The outcome of a request to extend a lease. It is refused if the lease has ended. */
   enum Extension {
     DONE,
@@ -124,7 +121,11 @@ final class QueueInMemory implements Transport {
 
   /** Returns the source through which a bean consumes this queue. */
   MessageSource source(DelayedTasks delayedTasks) {
-    return new MessageSource(this, delayedTasks, time, "queue", visibility, Duration.ofSeconds(1));
+    return new MessageSource(
+        new SharedSubscription(this, delayedTasks, time),
+        "queue",
+        visibility,
+        Duration.ofSeconds(1));
   }
 
   @Override
@@ -138,7 +139,7 @@ final class QueueInMemory implements Transport {
       } catch (LostException e) {
         sent = time.getAsLong(); // retried or not, at random
       }
-    } while (chance.of(0.5));
+    } while (call.route() != Route.CONSUME && chance.of(0.5));
     return CompletableFuture.failedFuture(new NoAnswerException("lost on the way", true));
   }
 
@@ -146,11 +147,12 @@ final class QueueInMemory implements Transport {
     JsonObject body = new JsonObject();
     boolean isDone = true;
     if (call.route() == Route.CONSUME) {
-      Matcher most = MOST.matcher(call.target().toString());
-      assertThat(most.find()).isTrue();
-      body.add("messages", consume(Integer.parseInt(most.group(1))));
-    } else if (call.payload().text().contains("poll_id")) {
-      return new Answer(400, body, Duration.ZERO, first, sent); // like a node of release 0.3
+      JsonArray messages = consume(call.payload().members().get("max").getAsInt());
+      body = messages.isEmpty() ? body : messages.get(0).getAsJsonObject().deepCopy();
+      body.add("messages", messages);
+      body.addProperty("defined", exists());
+    } else if (call.route() == Route.RECEIVE || call.payload().text().contains("poll_id")) {
+      return new Answer(400, body, Duration.ZERO, first, sent); // the leases have to end
     } else if (call.method().equals("GET")) {
       body.addProperty("max_deliveries", 5);
       return new Answer(exists() ? 200 : 404, body, Duration.ZERO, first, sent);
@@ -296,6 +298,11 @@ final class QueueInMemory implements Transport {
     if (chance.of(0.05)) {
       throw new LostException();
     }
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

@@ -15,10 +15,12 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 import selaras.client.messaging.TransactionalQueues;
 import selaras.client.xa.TransactedCalls;
 import selaras.client.xa.UnansweredCalls;
@@ -71,6 +73,11 @@ final class TransactionsInMemory implements Transport {
     JsonObject body = JsonParser.parseString(answer.getValue()).getAsJsonObject();
     return CompletableFuture.completedFuture(
         new Answer(answer.getKey(), body, Duration.ZERO, 0, 0));
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

@@ -8,11 +8,13 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 
 /** The way to a cluster in memory, on which a test can lose calls. Thread-safe. */
 public final class FaultyNetwork {
@@ -24,10 +26,6 @@ public final class FaultyNetwork {
     SILENCE,
     /** It is carried out, but its response is lost. */
     LOST_RESPONSE,
-    /** Its first response is lost, and it is carried out again after the repair. */
-    REPETITION,
-    /** Only its second attempt arrives. */
-    FAILED_FIRST_ATTEMPT,
     /** It is carried out, but its response arrives only with the repair. */
     LATE_RESPONSE,
     /** The cluster refuses it. */
@@ -82,22 +80,11 @@ public final class FaultyNetwork {
         case UNREACHABLE -> CompletableFuture.failedFuture(new NoAnswerException("" + call, false));
         case SILENCE -> failedLater(call, timeouts);
         case LOST_RESPONSE -> withoutResponse(call, timeouts);
-        case REPETITION ->
-            CompletableFuture.allOf(cluster.send(call, timeouts), now.repaired())
-                .thenCompose(lost -> repeated(call, timeouts));
-        case FAILED_FIRST_ATTEMPT -> repeated(call, timeouts);
         case LATE_RESPONSE ->
             cluster.send(call, timeouts).thenCombine(now.repaired(), (answer, done) -> answer);
         case REFUSAL ->
             cluster.send(ApiCall.get(Route.CONSUME.of("any").with("max", -1)), timeouts);
       };
-    }
-
-    private CompletableFuture<Answer> repeated(ApiCall call, CallTimeouts timeouts) {
-      return cluster
-          .send(call, timeouts)
-          .thenApply(
-              it -> new Answer(it.status(), it.body(), it.retryAfter(), it.sent() - 1, it.sent()));
     }
 
     private CompletableFuture<Answer> failedLater(ApiCall call, CallTimeouts timeouts) {
@@ -114,6 +101,11 @@ public final class FaultyNetwork {
 
     private static void lose(ApiCall call, CompletableFuture<Answer> answer) {
       answer.completeExceptionally(new NoAnswerException("" + call, true));
+    }
+
+    @Override
+    public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+      return new InMemorySubscription(this, listener);
     }
 
     @Override

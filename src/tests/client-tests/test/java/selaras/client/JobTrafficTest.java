@@ -28,6 +28,7 @@ import selaras.client.exceptions.UnknownOutcomeException;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
@@ -36,6 +37,7 @@ import selaras.client.http.Transport;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobOptions;
 import selaras.client.job.JoinOptions;
+import selaras.client.memory.InMemorySubscription;
 import selaras.testing.Eventually;
 
 /** Tests which calls jobs and joins make, and what they do if calls fail. */
@@ -63,6 +65,11 @@ final class JobTrafficTest {
           public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
             calls.add(call);
             return network.apply(call, () -> real.send(call, timeouts));
+          }
+
+          @Override
+          public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+            return new InMemorySubscription(this, listener);
           }
 
           @Override

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Route;
 import selaras.client.http.WrittenCalls;
 import selaras.testing.Eventually;
 
@@ -165,7 +166,7 @@ final class QueueTest {
           end.await();
         });
     Eventually.holds("two at work", WAIT, () -> handled.size() == 2);
-    assertThat(queue.requests("consume")).hasSize(1).allMatch(one -> one.contains("max=2&"));
+    assertThat(queue.requests("consume")).hasSize(1).allMatch(one -> one.contains("\"max\":2"));
     end.countDown();
     Eventually.holds("all done", WAIT, () -> handled.size() == 3);
   }
@@ -321,7 +322,9 @@ final class QueueTest {
    * once, and its retries get the same response.
    */
   private CompletableFuture<Answer> answer(ApiCall call, CompletableFuture<Answer> last) {
-    if (last == null) {
+    if (call.route() == Route.RECEIVE) {
+      return ReceiveOverHttp.of(queue, call);
+    } else if (last == null) {
       return UNAVAILABLE;
     }
     boolean isDone = last != UNAVAILABLE && !call.payload().isNone();

@@ -11,9 +11,11 @@ import java.util.function.LongSupplier;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 
 /** A transport to a cluster that delays requests and responses. */
 final class SlowTransport implements Transport {
@@ -55,6 +57,11 @@ final class SlowTransport implements Transport {
   /** Returns a delay in nanoseconds, which is short in most cases and sometimes long. */
   private synchronized long delay() {
     return random.nextInt(4) == 0 ? random.nextLong(20_000_000) : random.nextLong(300_000);
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

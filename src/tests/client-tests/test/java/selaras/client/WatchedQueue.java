@@ -15,11 +15,13 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Target;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 
 /**
  * A transport of several clients to one cluster that records their requests and can replace the
@@ -79,14 +81,20 @@ final class WatchedQueue implements Transport {
           .send(new ApiCall(call.method(), nack, call.payload()), timeouts)
           .thenApply(returned -> refused(503));
     }
-    long sent = clock.getAsLong() - (consumes ? age.toNanos() : 0);
+    long sent = clock.getAsLong();
     CompletableFuture<Answer> asked = cluster.send(call, timeouts);
     if (consumes) {
       waiting.incrementAndGet();
       asked.whenComplete((answer, failure) -> waiting.decrementAndGet());
     }
     CompletableFuture<Answer> told =
-        asked.thenApply(its -> new Answer(its.status(), its.body(), its.retryAfter(), sent, sent));
+        asked.thenApply(
+            its -> {
+              if (consumes) {
+                its.body().addProperty("waited_ms", -age.toMillis());
+              }
+              return new Answer(its.status(), its.body(), its.retryAfter(), sent, sent);
+            });
     told.whenComplete(
         (answer, failure) -> {
           if (told.isCancelled()) {
@@ -114,8 +122,13 @@ final class WatchedQueue implements Transport {
   List<String> requests(String verb) {
     return requests.stream()
         .filter(one -> one.startsWith("/queue/" + verb + "/"))
-        .filter(one -> verb.equals("heartbeat") || !one.contains("\"poll_id\""))
+        .filter(one -> !verb.equals("nack") || !one.contains("\"poll_id\""))
         .toList();
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

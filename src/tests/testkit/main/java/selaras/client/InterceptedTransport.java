@@ -6,9 +6,11 @@ import java.util.function.Supplier;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 
 /** Lets a test delay, lose, refuse or record each call of a client. */
 public record InterceptedTransport(Transport real, Hook hook) implements Transport {
@@ -25,6 +27,11 @@ public record InterceptedTransport(Transport real, Hook hook) implements Transpo
   @Override
   public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
     return hook.send(call, () -> real.send(call, timeouts));
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

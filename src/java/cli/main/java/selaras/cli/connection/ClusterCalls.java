@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -21,9 +19,7 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
-import selaras.client.http.EventReader;
 import selaras.client.http.HttpTransport;
-import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.ServiceNodes;
 import selaras.client.http.Target;
@@ -32,6 +28,7 @@ import selaras.client.http.wire.Payload;
 import selaras.client.lease.SleepAwareClock;
 import selaras.client.messaging.MessageSource;
 import selaras.client.messaging.RoomWait;
+import selaras.client.receive.SharedSubscription;
 
 /** Calls the API at whichever node answers. A call that is not a success ends the command. */
 public final class ClusterCalls implements AutoCloseable {
@@ -97,37 +94,10 @@ public final class ClusterCalls implements AutoCloseable {
     return transport;
   }
 
-  /**
-   * Returns a queue to consume.
-   *
-   * @param polls is told the response or the failure of each request for messages
-   */
-  public synchronized MessageSource messages(
-      String queue, Duration lease, BiConsumer<Answer, Throwable> polls) {
-    Transport observed = new ObservedPolls(transport(), polls);
-    return new MessageSource(observed, tasks, clock, queue, lease, Duration.ofSeconds(1));
-  }
-
-  private record ObservedPolls(Transport transport, BiConsumer<Answer, Throwable> polls)
-      implements Transport {
-    @Override
-    public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
-      CompletableFuture<Answer> answer = transport.send(call, timeouts);
-      if (call.route() == Route.CONSUME) {
-        answer.whenComplete(polls);
-      }
-      return answer;
-    }
-
-    @Override
-    public EventReader follow(ApiCall call, Consumer<ServerEvent> listener) {
-      return transport.follow(call, listener);
-    }
-
-    @Override
-    public void close() {
-      transport.close();
-    }
+  /** Returns a queue to consume. */
+  public synchronized MessageSource messages(String queue, Duration lease) {
+    var subscription = new SharedSubscription(transport(), tasks, clock);
+    return new MessageSource(subscription, queue, lease, Duration.ofSeconds(1));
   }
 
   /** Follows a stream of events until this object is closed. */

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -106,9 +107,9 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
     Duration pollWait = Collections.min(List.of(wait.dividedBy(4), MAX_POLL));
     LoopSettings settings =
         new LoopSettings(
-            queue, System.getLogger("selaras.cli"), atOnce(), pollWait, cluster.timeout(), false);
+            queue, System.getLogger("selaras.cli"), atOnce(), pollWait, cluster.timeout());
     MessageSource source =
-        cluster.messages(queue, options.lease(), this::onPoll).withSelector(selector.checked());
+        cluster.messages(queue, options.lease()).withSelector(selector.checked());
     program = new MessageProgram(terminal, cluster.options(), queue, command, options.grace());
     loop = new ConsumeLoop(command.isEmpty() ? source : source.named(), settings, this);
     Signals.onEnding(this::onSignal);
@@ -170,10 +171,11 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
   }
 
   /** Ends at a refusal, or when the wait is over. Until then, a worker outlasts every outage. */
-  private void onPoll(Answer answer, Throwable failure) {
+  @Override
+  public void polled(Answer answer, Throwable failure) {
     boolean isOver = working.get() == 0 && System.nanoTime() - lastWork >= wait.toNanos();
     if (failure != null) {
-      if (isOver) {
+      if (isOver && !(failure instanceof CancellationException)) {
         end.completeExceptionally(failure);
       }
     } else if (!answer.isSuccess()) {

@@ -35,7 +35,7 @@ final class WatchLoop {
 
   private static final CallTimeouts OPEN = CallTimeouts.of(Duration.ofSeconds(5));
   private static final CallTimeouts POLL =
-      new CallTimeouts(Duration.ofSeconds(5), Duration.ofMillis(1_500), true, false, false);
+      new CallTimeouts(Duration.ofSeconds(5), Duration.ofMillis(1_500), true, false);
   private static final Duration CLOSE = Duration.ofSeconds(1);
   private static final int TOO_MANY = 429;
   private static final Duration AFTER_FAILURE = Duration.ofMillis(200);

@@ -17,7 +17,6 @@ import selaras.link.PushedMessage;
  * @param retryAfter the pause that the service requests before a retry, or zero
  * @param firstSent the time at which the first attempt was sent, by the clock of the transport
  * @param sent the time at which the attempt was sent that this response belongs to
- * @param isOnlyAttempt whether the call is known to have been sent only once
  */
 public record Answer(
     int status,
@@ -25,8 +24,7 @@ public record Answer(
     Duration retryAfter,
     long firstSent,
     long sent,
-    List<PushedMessage> pushed,
-    boolean isOnlyAttempt) {
+    List<PushedMessage> pushed) {
   static final int UNAVAILABLE = 503;
 
   private static final List<String> LIMITS_OF_NODE =
@@ -34,7 +32,7 @@ public record Answer(
 
   /** Creates a response that has its messages, if any, in its body. */
   public Answer(int status, JsonObject body, Duration retryAfter, long firstSent, long sent) {
-    this(status, body, retryAfter, firstSent, sent, List.of(), false);
+    this(status, body, retryAfter, firstSent, sent, List.of());
   }
 
   /**
@@ -45,23 +43,11 @@ public record Answer(
     try {
       JsonObject body = JsonParser.parseString(response.body()).getAsJsonObject();
       int status = response.status();
-      explainOldNode(status, body);
       return Optional.of(
-              new Answer(
-                  status, body, retryAfter(response), firstSent, sent, response.pushed(), false))
+              new Answer(status, body, retryAfter(response), firstSent, sent, response.pushed()))
           .filter(any -> OwnResponses.includes(call, status, body));
     } catch (JsonParseException | IllegalStateException e) {
       return Optional.empty();
-    }
-  }
-
-  /** The name of a unique job is an object, which a 0.9 node takes for a mistake. */
-  private static void explainOldNode(int status, JsonObject problem) {
-    if (status == 400
-        && problem.get("detail") instanceof JsonPrimitive detail
-        && detail.getAsString().matches("(messages\\[\\d+]\\.)?name: must be a string")) {
-      problem.addProperty(
-          "detail", "name: unique jobs require Selaras 0.10 or later on every node");
     }
   }
 
@@ -72,10 +58,6 @@ public record Answer(
         .filter(text -> text.matches("\\d{1,5}"))
         .map(text -> Duration.ofSeconds(Long.parseLong(text)))
         .orElse(Duration.ZERO);
-  }
-
-  Answer ofOnlyAttempt() {
-    return new Answer(status, body, retryAfter, firstSent, sent, pushed, true);
   }
 
   public boolean isSuccess() {
@@ -130,7 +112,6 @@ public record Answer(
     }
     JsonObject result = body.getAsJsonArray("results").get(entry).getAsJsonObject();
     int its = result.get("success").getAsBoolean() ? status : result.get("status").getAsInt();
-    explainOldNode(its, result);
     return new Answer(its, result, retryAfter, firstSent, sent);
   }
 
@@ -151,7 +132,7 @@ public record Answer(
   }
 
   /** Returns whether the failure is of something that all nodes depend on. */
-  boolean isOfWholeCluster() {
+  public boolean isOfWholeCluster() {
     return isProblem("redis-unavailable") || isProblem("no-quorum");
   }
 
@@ -160,7 +141,8 @@ public record Answer(
     return status == 429 && LIMITS_OF_NODE.stream().anyMatch(this::isProblem);
   }
 
-  boolean isDecision() {
+  /** Returns false for a failure that another attempt may not have. */
+  public boolean isDecision() {
     return status < 500 && status != 408;
   }
 
@@ -168,10 +150,16 @@ public record Answer(
    * Returns whether the refusal is for this moment or this token, so another attempt may differ.
    */
   boolean isPassingRefusal() {
-    return status == 401 || status == 429;
+    return isUnauthorized() || status == 429;
   }
 
-  boolean mayHaveBeenApplied() {
+  /** A subscription then tries another node, which may know the token. */
+  boolean isUnauthorized() {
+    return status == 401;
+  }
+
+  /** Returns whether a call that was not decided may have changed something. */
+  public boolean mayHaveBeenApplied() {
     return status != UNAVAILABLE
         || !body.has("may_have_been_applied")
         || body.get("may_have_been_applied").getAsBoolean();

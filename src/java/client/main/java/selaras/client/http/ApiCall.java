@@ -9,9 +9,8 @@ import selaras.client.json.PlainJson;
  * when a connection of HTTP or a link writes it.
  *
  * @param needsId whether the transport has to give it a request id
- * @param credit for a consume call, the number of messages that a link may push
  */
-public record ApiCall(String method, Target target, Payload payload, boolean needsId, int credit) {
+public record ApiCall(String method, Target target, Payload payload, boolean needsId) {
   /**
    * Shows whether a node can serve locks. It is not {@code /health}: if the node runs in the same
    * server as the application, that would run the application's health check again.
@@ -22,7 +21,7 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   public static final ApiCall ROLE = get(Route.ROLE.of());
 
   public ApiCall(String method, Target target, Payload payload) {
-    this(method, target, payload, false, 0);
+    this(method, target, payload, false);
   }
 
   public static ApiCall get(Target target) {
@@ -46,23 +45,19 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
     return new ApiCall("DELETE", target, Payload.NONE);
   }
 
-  public ApiCall withCredit(int messages) {
-    return new ApiCall(method, target, payload, needsId, messages);
-  }
-
   /**
    * Returns a call that gets a new request id at each {@link Transport#send}. It then takes effect
    * once, however many nodes the transport sends it to.
    */
   public ApiCall withRequestId() {
-    return new ApiCall(method, target, payload, true, credit);
+    return new ApiCall(method, target, payload, true);
   }
 
   /** Returns this call with a request id, in its body if it has one and else in its query. */
   public ApiCall withRequestId(String id) {
     return payload.isNone()
-        ? new ApiCall(method, target.with("request_id", id), payload, false, credit)
-        : new ApiCall(method, target, payload.with("request_id", id), false, credit);
+        ? new ApiCall(method, target.with("request_id", id), payload, false)
+        : new ApiCall(method, target, payload.with("request_id", id), false);
   }
 
   public Route route() {
@@ -72,9 +67,7 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   /** Returns whether the call waits for a link, which may offer it. */
   boolean suitsLink() {
     return switch (route()) {
-      case OTHER, RECEIVE, HOLD, OPEN_WATCH, RENEW_TEMPORARIES -> false;
-      case CONSUME ->
-          credit > 0; // otherwise it reads its messages as JSON, which a link would push
+      case OTHER, CONSUME, RECEIVE, HOLD, OPEN_WATCH, RENEW_TEMPORARIES -> false;
       default -> true;
     };
   }
@@ -87,16 +80,6 @@ public record ApiCall(String method, Target target, Payload payload, boolean nee
   /** Returns whether a second attempt has no effect of its own. A consume leases more messages. */
   boolean isIdempotent() {
     return route() != Route.CONSUME && route() != Route.RECEIVE;
-  }
-
-  /**
-   * Returns the call for a further attempt. A poll then does not wait, since the message that it
-   * would wait for may be leased to the attempt before, until the poll has ended and is withdrawn.
-   */
-  ApiCall repeated() {
-    return isIdempotent() || !target.query().containsKey("poll_id")
-        ? this
-        : new ApiCall(method, target.with("wait_ms", 0), payload, needsId, credit);
   }
 
   boolean isChange() {

@@ -42,9 +42,6 @@ enum CallKind {
     if (timeouts.takesSilence()) {
       return Policy.PATIENT;
     }
-    if (timeouts.oneRound()) {
-      return Policy.ONE_ROUND;
-    }
     return this == URGENT || this == CACHE ? Policy.FREE : Policy.BUDGETED;
   }
 

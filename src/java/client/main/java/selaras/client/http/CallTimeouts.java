@@ -10,11 +10,9 @@ import java.time.Duration;
  * @param waits whether the call waits at the node for something to happen
  * @param takesSilence whether a long time without a response is normal, so that it does not count
  *     as a failure of the node
- * @param oneRound whether each node is called only once. Then a refusal does not decide the call,
- *     since another node may accept it, and the call fails as soon as no node is left
  */
 public record CallTimeouts(
-    Duration total, Duration beforeNext, boolean waits, boolean takesSilence, boolean oneRound) {
+    Duration total, Duration beforeNext, boolean waits, boolean takesSilence) {
   private static final Duration NEXT = Duration.ofSeconds(1);
   private static final Duration NEXT_OF_WAIT = Duration.ofSeconds(1);
 
@@ -31,12 +29,12 @@ public record CallTimeouts(
    */
   public static CallTimeouts of(Duration total, Duration beforeNext) {
     Duration third = Duration.ofNanos(total.toNanos() / 3); // dividedBy computes with decimals
-    return new CallTimeouts(total, shorter(third, beforeNext), false, false, false);
+    return new CallTimeouts(total, shorter(third, beforeNext), false, false);
   }
 
   /** Returns the timeouts of a call that waits at the node and may use the whole time for it. */
   public static CallTimeouts ofWait(Duration total) {
-    return new CallTimeouts(total, NEXT_OF_WAIT, true, true, false);
+    return new CallTimeouts(total, NEXT_OF_WAIT, true, true);
   }
 
   public static Duration shorter(Duration one, Duration other) {

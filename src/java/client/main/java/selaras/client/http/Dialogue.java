@@ -19,25 +19,13 @@ public interface Dialogue {
     void heard(String json, List<PushedMessage> pushed);
   }
 
-  /** Thrown if the node cannot hold a dialogue. Nothing was sent. */
+  /**
+   * Thrown if WebSocket is blocked, or the node has too many links. Nothing was sent, and the call
+   * may work over HTTP.
+   */
   final class Unsupported extends RuntimeException {
-    /** Why there is no dialogue. */
-    public enum Reason {
-      /** WebSocket is blocked, or the node has too many links. The call may work over HTTP. */
-      NO_LINK,
-      /** The node is older than the call. */
-      NOT_OFFERED
-    }
-
-    private final Reason reason;
-
-    public Unsupported(Reason reason) {
-      super(reason.name(), null, false, false);
-      this.reason = reason;
-    }
-
-    public Reason reason() {
-      return reason;
+    public Unsupported() {
+      super("no link", null, false, false);
     }
   }
 
@@ -71,36 +59,4 @@ public interface Dialogue {
 
   /** Reports a server error inside a note, which counts against the node. */
   void nodeFailed(String why);
-
-  /** Returns a dialogue that has ended as {@link Unsupported.Reason#NOT_OFFERED}. */
-  static Dialogue notOffered() {
-    return new Dialogue() {
-      @Override
-      public CompletableFuture<Answer> end() {
-        return CompletableFuture.failedFuture(new Unsupported(Unsupported.Reason.NOT_OFFERED));
-      }
-
-      @Override
-      public void say(String json) {}
-
-      @Override
-      public void endWait() {}
-
-      @Override
-      public boolean isAtBestNode() {
-        return true;
-      }
-
-      @Override
-      public long lastHeardNanos() {
-        return System.nanoTime();
-      }
-
-      @Override
-      public void abandon(String why) {}
-
-      @Override
-      public void nodeFailed(String why) {}
-    };
-  }
 }

@@ -90,11 +90,6 @@ public final class HttpTransport implements Transport {
   }
 
   @Override
-  public void endWait(CompletableFuture<Answer> answer) {
-    open.stream().filter(call -> call.endsWith(answer)).forEach(RetriedCall::endWait);
-  }
-
-  @Override
   public Dialogue open(ApiCall call, Dialogue.Listener listener) {
     return new LinkDialogue(this, call, listener);
   }
@@ -242,8 +237,7 @@ public final class HttpTransport implements Transport {
     }
     String path = call.target().toString();
     String template = suitsLink ? call.route().template : "";
-    Request request =
-        new Request(call.method(), path, all, call.payload(), template, call.credit());
+    Request request = new Request(call.method(), path, all, call.payload(), template);
     return wire.send(node.address, kind.apply(request));
   }
 

@@ -65,12 +65,8 @@ final class LinkDialogue implements Dialogue {
     if (exchange.response().isCancelled()) {
       return;
     }
-    if (failure instanceof NoLinkException none) {
-      end.completeExceptionally(
-          new Unsupported(
-              none.isOnlyOperationMissing()
-                  ? Unsupported.Reason.NOT_OFFERED
-                  : Unsupported.Reason.NO_LINK));
+    if (failure instanceof NoLinkException) {
+      end.completeExceptionally(new Unsupported());
     } else if (failure instanceof IllegalArgumentException invalidToken) {
       end.completeExceptionally(
           new NoAnswerException(call + ": " + invalidToken.getMessage(), false));
@@ -88,10 +84,10 @@ final class LinkDialogue implements Dialogue {
     }
     if (answer.get().isLimitOfNode()) {
       node.limited(transport.nanos.getAsLong());
-    } else if (!answer.get().isDecision()) {
+    } else if (!answer.get().isDecision() || answer.get().isUnauthorized()) {
       nodeFailed(answer.get().description());
     }
-    end.complete(answer.get().ofOnlyAttempt());
+    end.complete(answer.get());
   }
 
   private void fail(String why, boolean mayHaveBeenApplied) {

@@ -91,8 +91,4 @@ final class OpenAttempts {
   void cancelAll() {
     open.forEach(Attempt::cancel);
   }
-
-  void endWaits() {
-    open.forEach(attempt -> attempt.exchange.endWait());
-  }
 }

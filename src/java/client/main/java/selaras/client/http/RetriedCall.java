@@ -121,14 +121,6 @@ final class RetriedCall {
     }
   }
 
-  boolean endsWith(CompletableFuture<Answer> answer) {
-    return result == answer;
-  }
-
-  void endWait() {
-    locked(attempts::endWaits);
-  }
-
   void fail(String why) {
     locked(() -> giveUp(why));
   }
@@ -219,7 +211,7 @@ final class RetriedCall {
     // a second attempt at a node must not wait for the HTTP connection that the first one holds
     boolean needsOwn = timeouts.waits() || call.holdsOthersUp() || attempts.hasOneAt(node);
     Object group = needsOwn ? Exchange.UNLIMITED : kind;
-    Exchange exchange = transport.ask(node, before == 0 ? call : call.repeated(), group);
+    Exchange exchange = transport.ask(node, call, group);
     boolean isRival = event == Event.OVERDUE || (subject != null && subject.isRival);
     Attempt attempt = new Attempt(node, exchange, sent, patience(), isRival);
     if (timeouts.takesSilence() && attempts.hasOneAt(node)) {
@@ -319,7 +311,7 @@ final class RetriedCall {
       if (answer.get().isLimitOfNode()) {
         attempt.node.limited(now());
       }
-      if (!(timeouts.oneRound() ? answer.get().isSuccess() : answer.get().isDecision())) {
+      if (!answer.get().isDecision()) {
         locked(() -> undecided(attempt, answer.get()));
       } else if (answer.get().isPassingRefusal() && call.isChange() && !timeouts.waits()) {
         locked(() -> refusedForNow(attempt, answer.get()));
@@ -375,18 +367,20 @@ final class RetriedCall {
   /** Completes the call, but never under the lock, since the future's callbacks would run there. */
   private void decided(Attempt attempt, Answer answer) {
     attempt.node.answered();
-    if (answer.status() != TOO_MANY_REQUESTS) {
+    if (policy == Policy.ONCE && answer.isUnauthorized()) {
+      attempt.node.failed(now(), answer.description());
+    } else if (answer.status() != TOO_MANY_REQUESTS) {
       long now = now();
       attempt.node.served(call, now);
-      if (attempt.isRival && (policy == Policy.BUDGETED || policy == Policy.ONE_ROUND)) {
+      if (attempt.isRival && policy == Policy.BUDGETED) {
         transport.budget.helped(now - attempt.sent < timeouts.beforeNext().toNanos() / 2);
       }
     }
-    Answer decision = count.getAndSet(DECIDED) == 1 ? answer.ofOnlyAttempt() : answer;
+    count.set(DECIDED);
     if (lock.isHeldByCurrentThread()) {
-      transport.delayedTasks.executor().execute(() -> result.complete(decision));
+      transport.delayedTasks.executor().execute(() -> result.complete(answer));
     } else {
-      result.complete(decision);
+      result.complete(answer);
     }
   }
 

@@ -17,19 +17,10 @@ public interface Transport extends AutoCloseable {
   CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts);
 
   /**
-   * Asks the node to respond to a consume call now, if it can be told. Does not block.
-   *
-   * @param answer what {@link #send} has returned
-   */
-  default void endWait(CompletableFuture<Answer> answer) {}
-
-  /**
    * Opens a call that stays open on a link, at the node where queue calls go first. Neither blocks
    * nor throws.
    */
-  default Dialogue open(ApiCall call, Dialogue.Listener listener) {
-    return Dialogue.notOffered();
-  }
+  Dialogue open(ApiCall call, Dialogue.Listener listener);
 
   /**
    * Sends a call once to every node, since only one of them has its subject. Does not block.

@@ -124,7 +124,7 @@ final class OutcomeWait {
   private CallTimeouts timeoutsOf(Duration wait) {
     Duration spare = CallTimeouts.shorter(left().minus(wait), calls.messaging.timeout());
     Duration total = wait.plus(CallTimeouts.longer(spare, MIN_FOR_RESPONSE));
-    return new CallTimeouts(total, wait.plus(BEFORE_NEXT), !wait.isZero(), false, false);
+    return new CallTimeouts(total, wait.plus(BEFORE_NEXT), !wait.isZero(), false);
   }
 
   private void take(Answer answer, Throwable failure, boolean hasWaited) {

@@ -22,7 +22,7 @@ record ConsumeRequest(
     int perKey,
     int backAfter) {
   static final int LARGEST_BATCH = 100;
-  private static final long HALF_A_DAY = 43_200_000;
+  static final long HALF_A_DAY = 43_200_000;
 
   /**
    * A consumer with a name.
@@ -56,6 +56,10 @@ record ConsumeRequest(
 
   static long lease(CallArguments call, QueueTerms terms) {
     return call.number("visibility_ms", terms.leaseMillis(), 1, HALF_A_DAY);
+  }
+
+  ConsumeRequest atMost(int messages) {
+    return new ConsumeRequest(messages, leaseMillis, poll, selector, consumer, perKey, backAfter);
   }
 
   boolean removesAtOnce() {

@@ -89,6 +89,7 @@ public final class InMemoryService {
     switch (call.path().get(0)) {
       case "lock", "locks", "semaphore", "unlock" -> lockCalls.call(call, answer, now);
       case "queue" -> queues.call(call, answer, now);
+      case "receive" -> queues.receive(call, answer, now);
       case "job" -> jobs.call(call, answer, now);
       case "jobs" ->
           answer.complete(call.path().size() > 1 ? jobs.rerunAll(call, now) : Reply.success());

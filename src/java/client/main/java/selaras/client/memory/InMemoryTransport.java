@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.ServerEvent;
@@ -79,6 +80,11 @@ public final class InMemoryTransport implements Transport {
         service.callCancelled();
       }
     }
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

@@ -22,7 +22,6 @@ import selaras.selector.Selector;
 
 /** The queue calls of the HTTP API. Not thread-safe. */
 final class QueueCalls {
-  private static final long HALF_A_DAY = 43_200_000;
   private static final int LARGEST_BATCH = ConsumeRequest.LARGEST_BATCH;
 
   private final Map<String, InMemoryQueue> queues = new HashMap<>();
@@ -56,6 +55,10 @@ final class QueueCalls {
 
   void serveConsumers(long now) {
     consumers.serve(now);
+  }
+
+  void receive(CallArguments call, CompletableFuture<Reply> answer, long now) {
+    consumers.receive(this::named, call, answer, now);
   }
 
   long nextDue() {
@@ -100,12 +103,7 @@ final class QueueCalls {
     }
     switch (call.path().get(1)) {
       case "produce" -> answer.complete(produce(queue, call, now));
-      case "consume" ->
-          consumers.add(
-              queue,
-              ConsumeRequest.of(call, queue.terms()),
-              now + call.number("wait_ms", 0, 0, HALF_A_DAY),
-              answer);
+      case "consume" -> consumers.consume(queue, call, answer, now);
       case "peek" -> answer.complete(peek(queue, call));
       case "dead" -> answer.complete(deadLetters(queue));
       case "stats" -> answer.complete(Reply.success(queue.statistics(now)));

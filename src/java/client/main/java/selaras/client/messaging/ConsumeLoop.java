@@ -17,11 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
 import selaras.client.http.LogLimit;
 import selaras.client.receive.CreditRide;
+import selaras.client.receive.Demand;
+import selaras.client.receive.Demand.Patience;
 import selaras.client.receive.Seat;
 
 /**
@@ -33,9 +34,6 @@ import selaras.client.receive.Seat;
  * {@link #stop} use are shared.
  */
 public final class ConsumeLoop {
-  /** The wait of a poll that is to return at once. If a node takes much longer, it is slow. */
-  private static final Duration GLANCE = Duration.ofMillis(1);
-
   /** If an empty response arrives sooner than this, the node did not wait. */
   private static final Duration MIN_WAIT = Duration.ofMillis(50);
 
@@ -60,8 +58,7 @@ public final class ConsumeLoop {
   private final LoopSettings settings;
   private final Recipient recipient;
   private final OpenHandovers handovers;
-  private final PollTimeouts timeouts;
-  private final Optional<Seat> seat;
+  private final Seat seat;
   private final Backoff afterFailure = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Backoff whenEmpty = new Backoff(Duration.ofMillis(10), Duration.ofMillis(250));
 
@@ -81,22 +78,17 @@ public final class ConsumeLoop {
 
   private final AtomicBoolean isWakePending = new AtomicBoolean();
 
-  /**
-   * Whether the next poll waits at its node for a message. It does so only after a poll has just
-   * left the queue empty. So a node that does not respond is detected by then, and the long poll
-   * goes to another node. A subscription has heartbeats for that, so only its first poll returns at
-   * once, to learn the state of the queue.
-   */
-  private boolean nextPollWaits;
+  /** Whether the latest poll has succeeded. If not, the next one reports on the queue soon. */
+  private boolean knowsQueue;
 
   /** The sum of its pauses since it was last its turn. */
   private Duration standby = Duration.ZERO;
 
   private volatile boolean hasCheckedQueue;
   private boolean hasLoggedFailure;
-  private volatile Poll poll;
+  private volatile Demand poll;
 
-  /** Completed when the messages of the latest poll are started or withdrawn. */
+  /** Completed when the messages of the latest poll are started. */
   private volatile CompletableFuture<Void> pollEnded = CompletableFuture.completedFuture(null);
 
   private volatile boolean stopped;
@@ -113,9 +105,8 @@ public final class ConsumeLoop {
     this.source = source;
     this.settings = settings;
     this.recipient = recipient;
-    this.seat = source.seats.map(Supplier::get);
+    this.seat = source.newSeat(settings.timeout(), this::wake);
     this.handovers = new OpenHandovers(settings, recipient, source.delayedTasks, this);
-    this.timeouts = new PollTimeouts(settings, source.beforeNext, source.lease);
   }
 
   /** Polls if the recipient has room, unless the loop is polling or pausing. Does not block. */
@@ -177,22 +168,17 @@ public final class ConsumeLoop {
       pollEnded.complete(null);
       return;
     }
-    nextPollWaits |= poll != null && seat.filter(Seat::isSubscribed).isPresent();
-    Duration wait = nextPollWaits ? settings.pollWait() : shorter(GLANCE, settings.pollWait());
-    Poll sent;
+    Demand sent;
     try {
-      Duration chosen = recipient.pollWait(wait);
-      var waits = new Poll.Waits(chosen, recipient.grantWait(chosen));
-      var onArrival = Optional.<Runnable>of(this::wake).filter(any -> recipient.letsCreditStand());
-      sent = new Poll(source, timeouts, new Poll.Wish(max, waits, onArrival), poll);
-      sent.send(seat);
+      sent = demandFor(max);
     } catch (RuntimeException | Error e) {
       recipient.polled(null, e); // it counts on a poll, and has no room before that has ended
       throw e;
     }
     poll = sent;
+    seat.ask(sent);
     if (stopped || cancellations.get() != cancelled) {
-      sent.cancel();
+      seat.end(sent);
     }
     boolean wasAnswered = sent.answer().isDone();
     sent.answer()
@@ -206,19 +192,30 @@ public final class ConsumeLoop {
             });
   }
 
+  private Demand demandFor(int max) {
+    Duration usual = settings.pollWait();
+    Duration proposed = knowsQueue ? usual : shorter(Demand.TRUSTING_WAIT, usual);
+    Duration wait = recipient.pollWait(proposed);
+    Patience patience =
+        !wait.equals(proposed)
+            ? Patience.NONE
+            : recipient.letsCreditStand() ? Patience.STANDING : Patience.PATIENT;
+    return new Demand(source.terms(), max, wait, patience);
+  }
+
   /** Returns whether messages of a standing grant wait for the next poll. */
   public boolean hasArrivals() {
-    return seat.isPresent() && seat.get().hasArrivals();
+    return seat.hasArrivals();
   }
 
   /** See {@link Seat#recall}. */
   public void recallCredit(Executor later) {
-    seat.ifPresent(it -> it.recall(later));
+    seat.recall(later);
   }
 
   /** Returns a way for an acknowledgement to carry the next poll, if there is one now. */
   Optional<CreditRide> ride() {
-    return seat.filter(any -> !stopped).flatMap(Seat::ride);
+    return stopped ? Optional.empty() : seat.ride();
   }
 
   /** Returns whether the thread that reads all responses may take this one, saving a hand-off. */
@@ -229,45 +226,31 @@ public final class ConsumeLoop {
   }
 
   private void endPoll(Answer answer, Throwable failure) {
-    Duration pause = Duration.ZERO;
+    Demand ended = poll;
+    Duration pause;
     try {
-      if (failure == null && poll.drops(answer)) {
-        recipient.polled(null, new CancellationException("the response is dropped"));
-      } else {
-        pause = take(answer, failure);
-        recipient.polled(answer, failure);
-      }
+      pause = take(answer, failure);
+      recipient.polled(answer, failure);
     } catch (RuntimeException | Error e) {
       pause = failed("" + e);
     }
-    withdrawAndStepAfter(pause);
-  }
-
-  private void withdrawAndStepAfter(Duration pause) {
-    Poll ended = poll;
-    if (ended.needsWithdrawal() || !pause.isZero()) {
+    if (!pause.isZero()) {
       recallCredit(Runnable::run);
     }
-    ended
-        .withdrawIfNeeded()
-        .thenRun(
-            () -> {
-              pollEnded.complete(null);
-              stepAfter(pause);
-              ended.taken();
-            });
+    pollEnded.complete(null);
+    stepAfter(pause);
+    ended.taken();
   }
 
   /** Takes the outcome of a poll, and returns the pause before the next one. */
   private Duration take(Answer answer, Throwable failure) {
     if (failure != null) {
-      poll.failed(failure);
       return failure instanceof CancellationException
           ? Duration.ZERO
           : failed(NO_RESPONSE, "" + failure);
     }
     try {
-      List<MessageLease> messages = poll.answered(answer);
+      List<MessageLease> messages = answer.isSuccess() ? source.messages(answer) : List.of();
       if (answer.isSuccess() && answer.body().has("standby")) {
         return standBy(isUnconfirmed(answer));
       }
@@ -329,7 +312,12 @@ public final class ConsumeLoop {
       }
       log(Level.INFO, "consumes again");
     }
-    return messages.isEmpty() ? foundNothing() : foundMessages(messages.size());
+    knowsQueue = true;
+    if (messages.isEmpty() && poll.isPatient() && poll.age().compareTo(MIN_WAIT) < 0) {
+      return whenEmpty.next();
+    }
+    whenEmpty.reset();
+    return Duration.ZERO;
   }
 
   private void start(Handover handover) throws Exception {
@@ -340,51 +328,22 @@ public final class ConsumeLoop {
     }
   }
 
-  private Duration foundMessages(int count) {
-    whenEmpty.reset();
-    nextPollWaits = !poll.isFilledBy(count);
-    return Duration.ZERO;
-  }
-
-  private Duration foundNothing() {
-    if (poll.isCancelled()) {
-      return Duration.ZERO;
-    }
-    checkQueue();
-    Duration wait = poll.waitAtNode();
-    boolean wasToWait =
-        wait.compareTo(MIN_WAIT.multipliedBy(2)) > 0
-            || (wait.equals(settings.pollWait()) && (nextPollWaits || wait.isZero()));
-    nextPollWaits = !nextPollWaits;
-    long minWait = Math.max(wait.toNanos() / 2, MIN_WAIT.toNanos());
-    return wasToWait && poll.ageNanos() < minWait ? whenEmpty.next() : Duration.ZERO;
-  }
-
-  /**
-   * Logs once if the queue does not exist. Its name may be wrong, and then the consumer would wait
-   * forever.
-   */
-  private void checkQueue() {
-    if (!hasCheckedQueue) {
-      hasCheckedQueue = true;
-      source.isUnknown().thenAccept(this::logIfUnknown);
-    }
-  }
-
+  /** The name of a queue that does not exist may be wrong, and the consumer would wait forever. */
   private void logIfUnknown(boolean isUnknown) {
     if (isUnknown) {
       log(Level.INFO, "the queue does not exist yet; waiting for its first message");
     }
   }
 
-  /** Does the same after a while, for a consumer whose polls never come back empty. */
+  /** Looks the queue up after a while, for a consumer whose polls never come back empty. */
   public void checkQueueLater() {
     long millis = ThreadLocalRandom.current().nextLong(MAX_CHECK_DELAY.toMillis());
     source.delayedTasks.after(
         MAX_CHECK_DELAY.plusMillis(millis).dividedBy(2),
         () -> {
-          if (!stopped) {
-            checkQueue();
+          if (!stopped && !hasCheckedQueue) {
+            hasCheckedQueue = true;
+            source.isUnknown().thenAccept(this::logIfUnknown);
           }
         });
   }
@@ -404,7 +363,7 @@ public final class ConsumeLoop {
     Level level = status == 401 || status == 403 ? Level.ERROR : Level.WARNING;
     log(isDue ? level : Level.DEBUG, "cannot consume, will retry: " + why);
     hasLoggedFailure |= isDue;
-    nextPollWaits = false;
+    knowsQueue = false;
     return afterFailure.next();
   }
 
@@ -423,13 +382,12 @@ public final class ConsumeLoop {
     stopping.complete(null);
     cancelPoll();
     CompletableFuture<Void> polled = pollEnded;
-    CompletableFuture<Void> ended =
-        polled.thenCompose(done -> seat.map(it -> it.leave().thenRun(() -> {})).orElse(polled));
+    CompletableFuture<Void> ended = polled.thenCompose(done -> seat.leave());
     // a slow withdrawal must leave time to give up the turn, before the client may be closed
     CompletableFuture<Void> mayLeave = ended.copy();
     source.delayedTasks.after(LAST_POLL_TIMEOUT.dividedBy(2), () -> mayLeave.complete(null));
     mayLeave
-        .thenCompose(done -> poll == null ? ended : source.close(poll.idIfOpen()))
+        .thenCompose(done -> poll == null ? ended : source.close(seat.unansweredPoll()))
         .runAfterBoth(ended, () -> left.complete(null));
     source.delayedTasks.after(
         LAST_POLL_TIMEOUT,
@@ -449,9 +407,9 @@ public final class ConsumeLoop {
   /** Cancels and withdraws the poll in flight, if there is one. Does not block. */
   public void cancelPoll() {
     cancellations.incrementAndGet();
-    Poll last = poll;
+    Demand last = poll;
     if (last != null) {
-      last.cancel();
+      seat.end(last);
     }
   }
 

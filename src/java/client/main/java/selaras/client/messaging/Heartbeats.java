@@ -14,7 +14,6 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.Route;
-import selaras.client.http.Target;
 import selaras.client.http.Transport;
 
 /**
@@ -48,11 +47,6 @@ public final class Heartbeats {
   /** Returns the name of a new consumer of this program. */
   String newConsumer() {
     return program + "/" + consumers.incrementAndGet();
-  }
-
-  /** Returns a poll that names a consumer. */
-  Target named(Target poll, String consumer) {
-    return poll.with("consumer", consumer).with("takeover", allowsTakeover ? true : null);
   }
 
   /** Returns a body that names a consumer. */

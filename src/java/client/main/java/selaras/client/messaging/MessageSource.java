@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,9 +28,11 @@ import selaras.client.http.Target;
 import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
 import selaras.client.local.Newest;
+import selaras.client.receive.CreditPool;
 import selaras.client.receive.CreditRide;
 import selaras.client.receive.Leases;
 import selaras.client.receive.Seat;
+import selaras.client.receive.SharedSubscription;
 import selaras.link.PushedMessage;
 import selaras.selector.Selector;
 
@@ -40,6 +43,7 @@ public final class MessageSource {
 
   private static final int MAX_FAILURE_KINDS = 16;
 
+  private final SharedSubscription subscription;
   final Transport transport;
   final DelayedTasks delayedTasks;
   final LongSupplier clock;
@@ -52,8 +56,11 @@ public final class MessageSource {
 
   private final Optional<NamedConsumer> consumer;
 
-  /** Gives each loop its place in the client's subscription; empty for plain consume calls. */
-  final Optional<Supplier<Seat>> seats;
+  /** Gives each loop its place in the client's subscription. */
+  private final BiFunction<String, Seat.Occupant, Seat> seats;
+
+  /** Its priority and weight in a worker pool, as fields of a grant's entry. */
+  private final JsonObject share;
 
   /** The ride of a grant that the next acknowledgement may carry. */
   private final AtomicReference<CreditRide> ride = new AtomicReference<>();
@@ -85,31 +92,29 @@ public final class MessageSource {
   /**
    * Creates a source of messages; sends nothing.
    *
-   * @param clock the clock of the leases, in nanoseconds
    * @param lease the lease time of a message, from its delivery and from each extension
    * @param beforeNext how long a node may take to respond to a call about a message, before another
    *     node is called too
    */
   public MessageSource(
-      Transport transport,
-      DelayedTasks delayedTasks,
-      LongSupplier clock,
-      String queue,
-      Duration lease,
-      Duration beforeNext) {
-    this(transport, delayedTasks, clock, queue, lease, beforeNext, Choice.ALL);
+      SharedSubscription subscription, String queue, Duration lease, Duration beforeNext) {
+    this(
+        subscription,
+        queue,
+        lease,
+        beforeNext,
+        new Choice("", Optional.empty(), subscription::newSeat, new JsonObject()));
   }
 
   /** What a source can be given after its creation. */
   private record Choice(
-      String selector, Optional<NamedConsumer> consumer, Optional<Supplier<Seat>> seats) {
-    static final Choice ALL = new Choice("", Optional.empty(), Optional.empty());
-  }
+      String selector,
+      Optional<NamedConsumer> consumer,
+      BiFunction<String, Seat.Occupant, Seat> seats,
+      JsonObject share) {}
 
   private MessageSource(
-      Transport transport,
-      DelayedTasks delayedTasks,
-      LongSupplier clock,
+      SharedSubscription subscription,
       String queue,
       Duration lease,
       Duration beforeNext,
@@ -117,9 +122,11 @@ public final class MessageSource {
     this.consumer = choice.consumer();
     this.selector = choice.selector();
     this.seats = choice.seats();
-    this.transport = transport;
-    this.delayedTasks = delayedTasks;
-    this.clock = clock;
+    this.share = choice.share();
+    this.subscription = subscription;
+    this.transport = subscription.transport;
+    this.delayedTasks = subscription.delayedTasks;
+    this.clock = subscription.clock;
     this.queue = queue;
     this.lease = lease;
     this.beforeNext = beforeNext;
@@ -154,7 +161,7 @@ public final class MessageSource {
    * @throws IllegalArgumentException if the selector is invalid
    */
   public MessageSource withSelector(String selector) {
-    return with(new Choice(SelectorSyntax.check(selector), consumer, seats));
+    return with(new Choice(SelectorSyntax.check(selector), consumer, seats, share));
   }
 
   /**
@@ -165,16 +172,19 @@ public final class MessageSource {
    */
   MessageSource named(Heartbeats program, Optional<SerialConsumer> serial) {
     return with(
-        new Choice(selector, Optional.of(new NamedConsumer(program, queue, serial)), seats));
+        new Choice(selector, Optional.of(new NamedConsumer(program, queue, serial)), seats, share));
   }
 
-  /** Returns a new source whose messages come through a subscription. */
-  public MessageSource subscribed(Supplier<Seat> its) {
-    return with(new Choice(selector, consumer, Optional.of(its)));
+  /** Returns a new source that shares the credit of a worker pool. */
+  public MessageSource inPool(CreditPool pool, int priority, int weight) {
+    JsonObject its = new JsonObject();
+    its.addProperty("priority", priority);
+    its.addProperty("weight", weight);
+    return with(new Choice(selector, consumer, pool::join, its));
   }
 
   private MessageSource with(Choice choice) {
-    return new MessageSource(transport, delayedTasks, clock, queue, lease, beforeNext, choice);
+    return new MessageSource(subscription, queue, lease, beforeNext, choice);
   }
 
   /** Does the same for a consumer that is a program of its own, and relies on its leases. */
@@ -307,27 +317,13 @@ public final class MessageSource {
     return delayedTasks.executor();
   }
 
-  /**
-   * Requests messages. The call has no request id, for which Redis would keep a second copy of each
-   * message for minutes.
-   *
-   * @param poll the id by which the request can be {@linkplain #withdraw withdrawn}
-   * @param max the maximum number of messages
-   * @param wait how long the node waits for a message if the queue is empty
-   */
-  CompletableFuture<Answer> consume(String poll, int max, Duration wait, CallTimeouts timeouts) {
-    Target plain =
-        Route.CONSUME
-            .of(queue)
-            .with("max", Math.min(max, MAX_BATCH))
-            .with("wait_ms", wait.toMillis())
-            .with("visibility_ms", lease.toMillis())
-            .with("poll_id", poll);
-    Target target = consumer.map(it -> it.named(plain)).orElse(plain);
-    return transport.send(consumeCall(target).withCredit(max), timeouts);
+  /** See {@link Seat.Occupant}. */
+  Seat newSeat(Duration timeout, Runnable onArrival) {
+    return seats.apply(
+        queue, new Seat.Occupant(timeout, lease, leases -> withdraw(leases, timeout), onArrival));
   }
 
-  /** Returns what {@link #consume} sends, as the entry of a grant. */
+  /** Returns the queue as an entry of a grant. */
   JsonObject terms() {
     JsonObject terms = consumer.map(NamedConsumer::terms).orElseGet(JsonObject::new);
     terms.addProperty("queue", queue);
@@ -335,42 +331,18 @@ public final class MessageSource {
     if (!selector.isEmpty()) {
       terms.addProperty("selector", selector);
     }
+    share.asMap().forEach(terms::add);
     return terms;
   }
 
-  /** Returns a GET, unless the selector is too long for a URL, or the consumer holds groups. */
-  private ApiCall consumeCall(Target target) {
-    JsonObject body = new JsonObject();
-    consumer
-        .map(NamedConsumer::behind)
-        .filter(ids -> !ids.isEmpty())
-        .ifPresent(ids -> body.add("behind", ids));
-    if (body.isEmpty() && SelectorSyntax.fitsUrl(selector)) {
-      return ApiCall.get(target.with("selector", selector));
-    }
-    if (!selector.isEmpty()) {
-      body.addProperty("selector", selector);
-    }
-    return ApiCall.post(target, body);
-  }
-
-  /**
-   * Returns the messages of a poll to the queue without counting their delivery.
-   *
-   * @param except the receipts of the messages that have arrived, which stay leased
-   */
-  CompletableFuture<Answer> withdraw(Leases leases, List<String> except, Duration atMost) {
-    JsonArray receipts = new JsonArray();
-    except.forEach(receipts::add);
+  /** Returns the messages of a grant to the queue without counting their delivery. */
+  private CompletableFuture<Answer> withdraw(Leases leases, Duration atMost) {
     JsonObject body = consumer.map(NamedConsumer::body).orElseGet(JsonObject::new);
     body.addProperty("poll_id", leases.pollId());
     if (leases.from() > 0) {
       body.addProperty("from_lease", leases.from());
     }
-    if (!receipts.isEmpty()) {
-      body.add("except", receipts);
-    }
-    return call(Route.NACK, body, atMost);
+    return call(Route.NACK, body, CallTimeouts.shorter(atMost, lease));
   }
 
   /**

@@ -25,7 +25,6 @@ public final class Messaging {
 
   private final Transport transport;
   private final DelayedTasks delayedTasks;
-  private final LongSupplier clock;
   private final Duration lease;
   private final Duration timeout;
   private final MessageSender sender;
@@ -49,7 +48,6 @@ public final class Messaging {
       Duration timeout) {
     this.transport = transport;
     this.delayedTasks = delayedTasks;
-    this.clock = clock;
     this.lease = lease;
     this.timeout = timeout;
     this.dependents = new Dependents(delayedTasks.executor());
@@ -91,8 +89,7 @@ public final class Messaging {
 
   /** Returns a new source of the messages of a queue. */
   public MessageSource source(String queue) {
-    return new MessageSource(transport, delayedTasks, clock, queue, lease, BEFORE_NEXT)
-        .subscribed(subscription::newSeat);
+    return new MessageSource(subscription, queue, lease, BEFORE_NEXT);
   }
 
   /** Returns a new source for handlers that work in parallel, and rely on their leases. */

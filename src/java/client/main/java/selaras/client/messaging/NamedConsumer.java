@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import selaras.client.http.Answer;
-import selaras.client.http.Target;
 
 /**
  * The name of one consumer, and what the nodes have to know of it to keep the order of a queue.
@@ -41,11 +40,6 @@ final class NamedConsumer {
     this.name = serial.map(it -> it.name).orElseGet(heartbeats::newConsumer);
   }
 
-  /** Returns a poll that names it. */
-  Target named(Target poll) {
-    return heartbeats.named(poll, name).with("follow_groups", serial.isPresent() ? true : null);
-  }
-
   /** Returns a body that names it. */
   JsonObject body() {
     return heartbeats.body(name);
@@ -55,16 +49,11 @@ final class NamedConsumer {
   JsonObject terms() {
     JsonObject terms = body();
     serial.ifPresent(any -> terms.addProperty("follow_groups", true));
-    JsonArray held = behind();
+    JsonArray held = serial.map(it -> it.behind(queue)).orElseGet(JsonArray::new);
     if (!held.isEmpty()) {
       terms.add("behind", held);
     }
     return terms;
-  }
-
-  /** Returns the id of the last message that it holds of each group. */
-  JsonArray behind() {
-    return serial.map(it -> it.behind(queue)).orElseGet(JsonArray::new);
   }
 
   void sendHeartbeat() {

@@ -9,9 +9,6 @@ import selaras.client.http.Answer;
  * recipient calls {@link ConsumeLoop#wake} when it may have more room than before.
  */
 public interface Recipient {
-  /** Enough for a {@linkplain #grantWait grant} to outlast its poll, even if it is sent late. */
-  Duration GRANT_MARGIN = Duration.ofMillis(500);
-
   /**
    * Returns how many messages the loop may request now. It must not block, and the room must still
    * be there when the messages arrive.
@@ -35,23 +32,13 @@ public interface Recipient {
   }
 
   /**
-   * Returns how long the poll for which there is room waits at its node.
+   * Returns how long the poll for which there is room waits at its node. Any other wait than the
+   * proposed one means that somebody needs the response on time.
    *
    * @param proposed the wait that the loop would choose
    */
   default Duration pollWait(Duration proposed) {
     return proposed;
-  }
-
-  /**
-   * Returns how long the same request waits if it is a grant of a subscription. A longer wait than
-   * the poll's means that nobody needs the response on time. If the subscription fails, such
-   * consumers take turns to find the cause, and do not each call the nodes.
-   *
-   * @param pollWait what {@link #pollWait} has returned
-   */
-  default Duration grantWait(Duration pollWait) {
-    return pollWait;
   }
 
   /** Returns whether it handles its messages one after the other, although it holds several. */

@@ -33,7 +33,7 @@ public final class SelectorSyntax {
     }
   }
 
-  static boolean fitsUrl(String selector) {
+  private static boolean fitsUrl(String selector) {
     return selector.length() <= MAX_PARAMETER_CHARS
         && Target.encoded(selector).length() <= MAX_PARAMETER_CHARS;
   }

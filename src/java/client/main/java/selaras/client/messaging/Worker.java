@@ -19,17 +19,7 @@ import selaras.client.receive.CreditRide;
 public final class Worker implements Recipient {
   static final Logger LOG = System.getLogger("selaras.client");
 
-  /** How long a node waits for a message. Most of a usual lease is left after this time. */
-  private static final Duration POLL_WAIT = Duration.ofSeconds(5);
-
-  /** The same for a subscription, which says when the lease has begun. */
-  private static final Duration GRANT_WAIT = Duration.ofSeconds(30);
-
-  /**
-   * Long enough for the node to rely on what it knows. Otherwise, instances that start together
-   * would each make it ask Redis about every queue.
-   */
-  private static final Duration FIRST_GRANT_WAIT = Duration.ofSeconds(3);
+  private static final Duration POLL_WAIT = Duration.ofSeconds(30);
 
   private final Handler handler;
   private final ConsumeLoop loop;
@@ -72,7 +62,7 @@ public final class Worker implements Recipient {
     this.running = its.running();
     this.loop =
         new ConsumeLoop(
-            source, new LoopSettings(name, LOG, its.handlers(), POLL_WAIT, timeout, false), this);
+            source, new LoopSettings(name, LOG, its.handlers(), POLL_WAIT, timeout), this);
     this.threads = its.slots().apply(loop::wake);
   }
 
@@ -92,11 +82,6 @@ public final class Worker implements Recipient {
   @Override
   public boolean letsCreditStand() {
     return !isSerial;
-  }
-
-  @Override
-  public Duration grantWait(Duration pollWait) {
-    return pollWait.equals(POLL_WAIT) ? GRANT_WAIT : FIRST_GRANT_WAIT;
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class CreditRide implements AutoCloseable {
   private static final int MAX_WAIT_MILLIS = 5;
 
-  private final CreditHolder holder;
+  private final CreditPool pool;
   private final AtomicReference<Waiting> waiting = new AtomicReference<>();
 
   /**
@@ -31,9 +31,9 @@ public final class CreditRide implements AutoCloseable {
     }
   }
 
-  CreditRide(CreditHolder holder) {
-    this.holder = holder;
-    holder.subscription.steps.execute(() -> holder.subscription.rides.put(holder, this));
+  CreditRide(CreditPool pool) {
+    this.pool = pool;
+    pool.subscription.steps.execute(() -> pool.ride = this);
   }
 
   /**
@@ -42,7 +42,7 @@ public final class CreditRide implements AutoCloseable {
    */
   public void awaitEarlierSteps() {
     CountDownLatch reached = new CountDownLatch(1);
-    holder.subscription.steps.execute(reached::countDown);
+    pool.subscription.steps.execute(reached::countDown);
     try {
       reached.await(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -60,9 +60,9 @@ public final class CreditRide implements AutoCloseable {
 
   @Override
   public void close() {
-    holder.subscription.steps.execute(
+    pool.subscription.steps.execute(
         () -> {
-          holder.subscription.rides.remove(holder, this);
+          pool.ride = equals(pool.ride) ? null : pool.ride;
           take().ifPresent(it -> it.sendAsNote().run());
         });
   }

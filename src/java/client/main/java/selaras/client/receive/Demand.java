@@ -1,85 +1,57 @@
 package selaras.client.receive;
 
+import static selaras.client.http.CallTimeouts.longer;
 import static selaras.client.http.CallTimeouts.shorter;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import selaras.client.http.Answer;
 
 /** A consumer's request for messages of one queue. Safe for use by many threads. */
 public final class Demand {
-  /** The queue of a consumer, and the calls that do without a subscription. */
-  public interface Origin {
-    /** Returns the queue as an entry of a grant. */
-    JsonObject terms();
+  /**
+   * Long enough for a node to rely on what it knows. With a shorter wait, it asks Redis about the
+   * queue, and instances that start or reconnect together would all make it do so.
+   */
+  public static final Duration TRUSTING_WAIT = Duration.ofSeconds(3);
 
-    /** Returns how long a plain consume call may wait. */
-    Duration maxPollWait();
-
-    CompletableFuture<Answer> poll(String pollId, int max, Duration wait);
-
-    void endWait(CompletableFuture<Answer> poll);
-
-    CompletableFuture<?> withdraw(Leases leases);
-
-    /** Says that messages of a standing grant wait for the next demand. */
-    void messagesHaveArrived();
+  /** How a consumer waits. */
+  public enum Patience {
+    /** Somebody needs the response on time. */
+    NONE,
+    /** It waits for as long as it takes, like a worker. */
+    PATIENT,
+    /** It also takes further messages of its grant without having asked for them. */
+    STANDING
   }
 
-  /** Ends a demand that was not wanted any more, and for which nothing was leased. */
-  public static final class Unused extends CancellationException {}
+  /** The queue as an entry of a grant. */
+  final JsonObject terms;
 
-  final Origin origin;
   final int max;
-
-  /** Whether its consumer takes further messages of its grant without having asked for them. */
-  final boolean mayStand;
-
-  /** Whether its leases are those of a grant that another demand has begun. */
-  boolean hasJoined;
-
+  final Patience patience;
+  final CompletableFuture<Void> taken = new CompletableFuture<>();
   private final CompletableFuture<Answer> answer = new CompletableFuture<>();
-  private final CompletableFuture<Void> taken = new CompletableFuture<>();
-  final CompletableFuture<Void> endOfWait = new CompletableFuture<>();
-  private volatile Leases leases = Leases.ofNewPoll();
-  private volatile Duration wait;
-  private volatile boolean isSubscribed = true;
+  private final Duration wait;
+  private final long begun = System.nanoTime();
 
-  public Demand(Origin origin, int max, Duration wait, boolean mayStand) {
-    this.mayStand = mayStand;
-    this.origin = origin;
+  /** Whether its response is wanted now. */
+  volatile boolean isEnded;
+
+  public Demand(JsonObject terms, int max, Duration wait, Patience patience) {
+    this.terms = terms;
     this.max = max;
     this.wait = wait;
+    this.patience = patience;
   }
 
   /**
-   * Returns the response, as to a consume call. It is cancelled if the subscription breaks, and the
-   * consumer then withdraws the {@link #leases} and asks again. The consumer may cancel it too.
+   * Returns the response, as to a consume call. It is cancelled if the demand is ended without one,
+   * and fails if grants have kept failing for the consumer's timeout.
    */
   public CompletableFuture<Answer> answer() {
     return answer;
-  }
-
-  /** Returns how its messages are withdrawn, which is final once it is answered. */
-  public Leases leases() {
-    return leases;
-  }
-
-  /** Returns how long it waits at the node, which is shortened if it becomes a consume call. */
-  public Duration waitAtNode() {
-    return wait;
-  }
-
-  /** Returns false once it has become a plain consume call. */
-  public boolean isSubscribed() {
-    return isSubscribed;
-  }
-
-  /** Asks for the response now. */
-  public void endWait() {
-    endOfWait.complete(null);
   }
 
   /** Says that the messages have been given to handlers, and that the consumer has asked again. */
@@ -87,60 +59,22 @@ public final class Demand {
     taken.complete(null);
   }
 
-  CompletableFuture<Void> whenTaken() {
-    return taken;
+  /** Returns whether its consumer asks again as soon as it has an empty response. */
+  public boolean isPatient() {
+    return patience != Patience.NONE && !isEnded;
   }
 
-  /** Returns whether its consumer waits for messages for as long as it takes, like a worker. */
-  boolean isPatient() {
-    return wait.compareTo(origin.maxPollWait()) > 0;
+  public Duration age() {
+    return Duration.ofNanos(System.nanoTime() - begun);
   }
 
-  void joins(Leases ofGrant) {
-    leases = ofGrant;
-    hasJoined = true;
+  boolean isDue() {
+    return isEnded || age().compareTo(wait) >= 0;
   }
 
-  void broke() {
-    answer.completeExceptionally(new CancellationException("the subscription has broken"));
-  }
-
-  void endUnused() {
-    answer.completeExceptionally(new Unused());
-  }
-
-  /** Makes a plain consume call instead of a grant. */
-  public void poll(int atMost, Duration waitAtMost) {
-    isSubscribed = false;
-    wait = shorter(wait, shorter(waitAtMost, origin.maxPollWait()));
-    if (answer.isDone()) {
-      return;
-    }
-    try {
-      CompletableFuture<Answer> call = origin.poll(leases.pollId(), atMost, wait);
-      call.whenComplete(
-          (response, failure) -> {
-            if (failure == null) {
-              answer.complete(response);
-            } else {
-              answer.completeExceptionally(failure);
-            }
-          });
-      answer.whenComplete((response, failure) -> call.cancel(true));
-      endOfWait.thenRun(() -> origin.endWait(call));
-    } catch (RuntimeException | Error e) {
-      answer.completeExceptionally(e);
-    }
-  }
-
-  /**
-   * Passes on a response. If the consumer no longer waits for it, its messages are returned.
-   *
-   * @return completed, never with a failure, when the queue can be asked again without overtaking
-   */
-  CompletableFuture<?> deliver(Answer response) {
-    return answer.complete(response)
-        ? CompletableFuture.completedFuture(null)
-        : origin.withdraw(leases).handle((any, failure) -> null);
+  /** Returns the wait of a grant that is made now. */
+  Duration waitLeft() {
+    Duration least = patience == Patience.NONE ? Duration.ZERO : shorter(wait, TRUSTING_WAIT);
+    return longer(wait.minus(age()), least);
   }
 }

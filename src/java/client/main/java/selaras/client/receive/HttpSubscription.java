@@ -98,15 +98,15 @@ final class HttpSubscription {
     JsonArray credit = new JsonArray();
     for (long chars = 0; !waiting.isEmpty() && chars < FULL_CALL_CHARS; ) {
       OutgoingGrant grant = waiting.remove(0);
-      JsonObject json = grant.begin(shorter(wait, grant.waitLeft()), true);
-      grants.put(grant.holder.id, grant);
+      JsonObject json = grant.begin(wait, true);
+      grants.put(grant.pool.id, grant);
       credit.add(json);
       chars += Payload.lengthOf(json);
     }
     JsonObject body = new JsonObject();
     body.add("credit", credit);
     Duration total = wait.plus(PATIENCE);
-    CallTimeouts timeouts = new CallTimeouts(total, total, true, false, false);
+    CallTimeouts timeouts = new CallTimeouts(total, total, true, false);
     Sent call =
         new Sent(grants, shared.transport.send(ApiCall.post(Route.RECEIVE.of(), body), timeouts));
     calls.add(call);
@@ -117,31 +117,21 @@ final class HttpSubscription {
 
   private void ended(Sent call, Answer reply, Throwable failure) {
     calls.removeIf(it -> it.answer().equals(call.answer()));
-    Ending ending = Ending.of(reply, failure, false);
+    Map<Integer, OutgoingGrant> open = call.grants();
     try {
-      if (ending == Ending.CLEAN) {
+      if (reply != null && reply.isSuccess()) {
         shared.established();
-        OutgoingGrant.resultsIn(reply.body()).forEach(result -> take(call, result));
+        for (JsonObject result : OutgoingGrant.resultsIn(reply.body())) {
+          OutgoingGrant grant = open.get(result.get("pool").getAsInt());
+          Map<String, Answer> responses = grant.responses(result, Collections.emptyIterator());
+          open.remove(grant.pool.id);
+          grant.pool.responded(responses, 0);
+        }
       }
-    } catch (RuntimeException e) {
-      ending = Ending.BROKEN;
+      shared.ended(reply, failure, false, List.copyOf(open.values()));
+    } catch (RuntimeException unreadable) {
+      shared.ended(null, unreadable, true, List.copyOf(open.values()));
     }
-    shared.ended(ending, List.copyOf(call.grants().values()));
     shared.steps.execute(this::sendWaiting);
-  }
-
-  /** A grant that has only outlasted this call's shorter wait stays for the next call. */
-  private static void take(Sent call, JsonObject result) {
-    OutgoingGrant grant = call.grants().get(result.get("pool").getAsInt());
-    Map<String, Answer> responses = grant.responses(result, Collections.emptyIterator());
-    if (grant.waitLeft().isZero()
-        || !responses.values().stream().allMatch(HttpSubscription::isNoNews)) {
-      call.grants().remove(grant.holder.id);
-      grant.holder.answered(responses);
-    }
-  }
-
-  static boolean isNoNews(Answer response) {
-    return response.string("status").equals("empty") && !response.body().has("standby");
   }
 }

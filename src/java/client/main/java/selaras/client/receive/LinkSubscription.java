@@ -71,18 +71,18 @@ final class LinkSubscription {
     return isEnding;
   }
 
-  void send(OutgoingGrant grant, CreditRide ride) {
-    int pool = grant.holder.id;
+  void send(OutgoingGrant grant) {
+    int pool = grant.pool.id;
     boolean isKnown = grant.queues.equals(knownQueues.put(pool, grant.queues));
-    JsonObject json = grant.begin(grant.waitLeft(), !isKnown);
+    JsonObject json = grant.begin(!isKnown);
     open.put(pool, grant);
     idleBeats = 0;
-    offer(grant, json, isKnown ? ride : null);
+    offer(grant, json, isKnown ? grant.pool.ride : null);
   }
 
   /** Tells the node the new total of a standing grant. */
-  void raise(OutgoingGrant grant, CreditRide ride) {
-    offer(grant, grant.total(), ride);
+  void raise(OutgoingGrant grant) {
+    offer(grant, grant.total(), grant.pool.ride);
   }
 
   /** A 0.10 node ignores the wish to stand in a note, but would refuse it in a request's body. */
@@ -108,7 +108,7 @@ final class LinkSubscription {
   }
 
   boolean has(OutgoingGrant grant) {
-    return grant.equals(open.get(grant.holder.id));
+    return grant.equals(open.get(grant.pool.id));
   }
 
   void end(OutgoingGrant grant) {
@@ -175,19 +175,16 @@ final class LinkSubscription {
       throw new IllegalStateException("a result is of no open grant");
     }
     Map<String, Answer> responses = grant.responses(result, messages);
-    if (result.has("next_lease")) {
-      grant.results++;
-      grant.holder.delivered(
-          responses.values().iterator().next(), result.get("next_lease").getAsInt());
-      return;
+    int nextLease = result.has("next_lease") ? result.get("next_lease").getAsInt() : 0;
+    if (nextLease == 0) {
+      open.remove(grant.pool.id);
     }
-    open.remove(grant.holder.id);
     for (Answer response : responses.values()) {
       if (response.isProblem("too-many-waiters")) {
         dialogue.nodeFailed(response.description());
       }
     }
-    grant.holder.answered(responses);
+    grant.pool.responded(responses, nextLease);
   }
 
   private void beat() {
@@ -229,6 +226,6 @@ final class LinkSubscription {
     nextBeat.cancel(false);
     List<OutgoingGrant> unanswered = List.copyOf(open.values());
     open.clear();
-    shared.linkEnded(Ending.of(reply, failure, wasHeard), unanswered);
+    shared.linkEnded(reply, failure, wasHeard, unanswered);
   }
 }

@@ -1,5 +1,7 @@
 package selaras.client.receive;
 
+import static selaras.client.http.CallTimeouts.shorter;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -8,23 +10,33 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import selaras.client.http.Answer;
 import selaras.link.PushedMessage;
 
-/** Credit that has not ended. Without a result, it can be sent again in another subscription. */
+/** Credit on its way to a node, or open there. */
 final class OutgoingGrant {
   /** How much faster than this process's clock that of a node may run. */
   private static final long DRIFT_DIVISOR = 1_000;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  final CreditHolder holder;
+  /** Poll IDs are counted, since all users of random UUIDs share a lock. */
+  private static final String ID_PREFIX = UUID.randomUUID() + "-";
+
+  private static final AtomicLong IDS = new AtomicLong();
+
+  final CreditPool pool;
   final long number;
-  final String pollId;
+  final String pollId = ID_PREFIX + IDS.incrementAndGet();
   final JsonArray queues;
   final JsonObject limits = new JsonObject();
-  private final Duration wholeWait;
+
+  /** The seats that it covers, by queue. */
+  final Map<String, Seat> seats = new LinkedHashMap<>();
+
   private long deadline;
 
   /** The total of its messages, which is raised while it stands. */
@@ -35,43 +47,35 @@ final class OutgoingGrant {
 
   int results;
 
-  /** Whether its result is wanted now, and whether nobody wants it at all. */
+  /** Whether its last result is wanted now. */
   boolean isEnded;
 
-  boolean isAbandoned;
+  boolean hasFailed;
 
-  boolean wasRefused;
+  /** Whether its call waits for less time than it has. */
+  private boolean isShortened;
 
-  /** Whether it skips all queues, and only describes its pool. */
-  boolean isDescription;
-
-  /** The demand of a consumer that need not learn of a failure soon, or null. */
-  Demand patient;
-
-  /** When it was first sent in its present subscription, by the clock of the leases. */
+  /** When it was sent, by the clock of the leases. */
   private long sent;
 
-  OutgoingGrant(CreditHolder holder, String pollId, int max, Duration wait, JsonArray queues) {
-    this.holder = holder;
-    this.number = holder.nextNumber();
-    this.pollId = pollId;
+  OutgoingGrant(CreditPool pool, long number, int max, Duration wait, JsonArray queues) {
+    this.pool = pool;
+    this.number = number;
     this.max = max;
     this.queues = queues;
-    this.wholeWait = wait;
     this.deadline = System.nanoTime() + wait.toNanos();
   }
 
-  /**
-   * Restarts the wait of a worker's grant that is sent late or again. With little of it left, the
-   * node would ask Redis about each queue, and for all instances at once.
-   */
-  void renewWaitIfPatient() {
-    if ((patient != null || holder instanceof SharedCredit) && !isEnded) {
-      deadline = System.nanoTime() + wholeWait.toNanos();
-    }
+  boolean isOpen() {
+    return equals(pool.open);
   }
 
-  Duration waitLeft() {
+  /** Returns whether an empty result may come before the wait of its demands is over. */
+  boolean isCutShort() {
+    return isEnded || isShortened || results > 0;
+  }
+
+  private Duration waitLeft() {
     return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
@@ -90,8 +94,15 @@ final class OutgoingGrant {
   }
 
   /** Returns its JSON, and starts the time from which its leases count. */
-  JsonObject begin(Duration wait, boolean withQueues) {
-    sent = holder.subscription.clock.getAsLong();
+  JsonObject begin(boolean withQueues) {
+    return begin(waitLeft(), withQueues);
+  }
+
+  JsonObject begin(Duration waitAtMost, boolean withQueues) {
+    Duration left = waitLeft();
+    Duration wait = shorter(waitAtMost, left);
+    isShortened = wait.compareTo(left) < 0;
+    sent = pool.subscription.clock.getAsLong();
     JsonObject json = total();
     json.addProperty("wait_ms", (wait.toNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI);
     if (!limits.isEmpty()) {
@@ -99,7 +110,7 @@ final class OutgoingGrant {
     }
     if (withQueues) {
       json.add("queues", queues);
-      if (holder instanceof SharedCredit pool) {
+      if (pool.concurrency > 0) {
         json.addProperty("concurrency", pool.concurrency);
       }
     }
@@ -116,7 +127,7 @@ final class OutgoingGrant {
 
   JsonObject identity() {
     JsonObject json = new JsonObject();
-    json.addProperty("pool", holder.id);
+    json.addProperty("pool", pool.id);
     json.addProperty("number", number);
     return json;
   }
@@ -139,7 +150,7 @@ final class OutgoingGrant {
   Map<String, Answer> responses(JsonObject result, Iterator<PushedMessage> pushed) {
     long waited = result.get("waited_ms").getAsLong() * NANOS_PER_MILLI;
     long leased =
-        Math.min(sent + waited - waited / DRIFT_DIVISOR, holder.subscription.clock.getAsLong());
+        Math.min(sent + waited - waited / DRIFT_DIVISOR, pool.subscription.clock.getAsLong());
     Map<String, Answer> all = new LinkedHashMap<>();
     for (JsonObject it : objects(result.getAsJsonArray("responses"))) {
       all.put(
@@ -150,8 +161,7 @@ final class OutgoingGrant {
               Duration.ofSeconds(count(it, "retry_after")),
               leased,
               leased,
-              Stream.generate(pushed::next).limit(count(it, "pushed")).toList(),
-              true));
+              Stream.generate(pushed::next).limit(count(it, "pushed")).toList()));
     }
     return all;
   }

@@ -1,48 +1,46 @@
 package selaras.client.receive;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
+import selaras.client.http.NoAnswerException;
 import selaras.client.http.Transport;
 import selaras.credit.SerialSteps;
 
-/** Gets the grants of all consumers of a client to a node, in the best way that works. */
+/** Gets the grants of all consumers of a client to a node: on a link, or else over HTTP. */
 public final class SharedSubscription {
-  /** How long a way is not tried again after the cluster has turned out not to have it. */
-  private static final Duration RETRY_WAY_AFTER = Duration.ofSeconds(10);
+  /** How long HTTP is used after a node has turned out not to have a link. */
+  private static final Duration RETRY_LINK_AFTER = Duration.ofSeconds(10);
 
-  private static final int MAX_OUTDONE = 3;
+  private static final int TOO_MANY_REQUESTS = 429;
 
-  final Transport transport;
-  final LongSupplier clock;
+  public final Transport transport;
+  public final DelayedTasks delayedTasks;
+  public final LongSupplier clock;
   final SerialSteps steps = new SerialSteps();
   final AtomicInteger poolIds = new AtomicInteger();
-  final Map<CreditHolder, CreditRide> rides = new HashMap<>();
 
-  private final DelayedTasks delayedTasks;
   private final HttpSubscription http = new HttpSubscription(this);
   private final Backoff pauses = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
 
-  /** The grants that wait for the end of a pause, or of the subscription before theirs. */
-  private final List<OutgoingGrant> held = new ArrayList<>();
+  /** The pools that wait for the end of a pause, or of a subscription that is ending. */
+  private final Set<CreditPool> held = new LinkedHashSet<>();
 
   private volatile LinkSubscription link;
-  private volatile long offeredAgainAt = System.nanoTime();
-  private long linkAgainAt = offeredAgainAt;
-  private long pauseEndsAt = offeredAgainAt;
-  private Demand probe;
-  private boolean hasFailedSincePoll;
-
-  /** How often in a row a consume call has worked where a subscription had failed. */
-  private int outdone;
+  private long linkAgainAt = System.nanoTime();
+  private boolean isPausing;
 
   /**
    * Creates a subscription, which opens with the first demand.
@@ -56,8 +54,8 @@ public final class SharedSubscription {
   }
 
   /** Returns a place for a consumer that shares its credit with nobody. */
-  public Seat newSeat() {
-    return new SoleCredit(this);
+  public Seat newSeat(String queue, Seat.Occupant occupant) {
+    return newPool(0, () -> Integer.MAX_VALUE).join(queue, occupant);
   }
 
   /**
@@ -66,16 +64,16 @@ public final class SharedSubscription {
    * @param concurrency the size of their pool, which the console shows
    * @param capacity how many more messages their consumers can take together; must not block
    */
-  public SharedCredit newSharedCredit(int concurrency, IntSupplier capacity) {
-    return new SharedCredit(this, concurrency, capacity);
-  }
-
-  boolean isOffered() {
-    return System.nanoTime() - offeredAgainAt >= 0;
+  public CreditPool newPool(int concurrency, IntSupplier capacity) {
+    return new CreditPool(this, concurrency, capacity);
   }
 
   boolean hasLink() {
     return link != null;
+  }
+
+  boolean isClosed() {
+    return delayedTasks.isClosed();
   }
 
   Future<?> after(Duration time, Runnable step) {
@@ -86,38 +84,38 @@ public final class SharedSubscription {
     delayedTasks.afterOrAtClose(time, () -> steps.execute(step));
   }
 
+  /** Returns whether a pool can make a grant now. If not, it is advanced as soon as it can. */
+  boolean admits(CreditPool pool) {
+    boolean mustWait = isPausing || (link != null && link.isEnding());
+    if (mustWait) {
+      held.add(pool);
+    }
+    return !mustWait;
+  }
+
   void submit(OutgoingGrant grant) {
-    long now = System.nanoTime();
-    if (grant.isAbandoned || !isOffered() || delayedTasks.isClosed()) {
-      grant.holder.unserved(grant.waitLeft());
-    } else if (grant.patient == null
-        && now - pauseEndsAt < 0
-        && grant.waitLeft().toNanos() < pauseEndsAt - now) {
-      grant.holder.unserved(grant.waitLeft());
-    } else if (now - pauseEndsAt < 0 || (link != null && link.isEnding())) {
-      held.add(grant);
-    } else if (link == null && now - linkAgainAt < 0) {
+    if (link == null && System.nanoTime() - linkAgainAt < 0) {
       http.send(grant);
     } else {
       if (link == null) {
         link = new LinkSubscription(this);
       }
-      link.send(grant, rides.get(grant.holder));
+      link.send(grant);
     }
   }
 
   void raise(OutgoingGrant grant) {
     if (link != null && link.has(grant)) {
-      link.raise(grant, rides.get(grant.holder));
+      link.raise(grant);
     }
   }
 
-  /** Asks for the result of a grant now, unless it has one. */
+  /** Asks for the last result of a grant now, unless it has had that. */
   void end(OutgoingGrant grant) {
-    if (grant.equals(grant.holder.open) && !grant.isEnded) {
+    if (grant.isOpen() && !grant.isEnded) {
       grant.end();
-      if (held.remove(grant) || http.remove(grant)) {
-        grant.holder.answered(Map.of());
+      if (http.remove(grant)) {
+        steps.execute(() -> grant.pool.responded(Map.of(), 0));
       } else if (link != null && link.has(grant)) {
         link.end(grant);
       }
@@ -126,14 +124,13 @@ public final class SharedSubscription {
 
   /** Makes sure that a grant which nobody waits for soon leases nothing more. */
   void abandon(OutgoingGrant grant) {
-    grant.isAbandoned = true;
     end(grant);
     http.abort(grant);
   }
 
-  void drop(CreditHolder holder) {
+  void drop(CreditPool pool) {
     if (link != null) {
-      link.drop(holder.id);
+      link.drop(pool.id);
     }
   }
 
@@ -145,82 +142,69 @@ public final class SharedSubscription {
 
   void established() {
     pauses.reset();
-    outdone = 0;
   }
 
-  /**
-   * Notes that a consume call has succeeded after a failure. If that keeps happening, a gateway
-   * probably does not let subscriptions through.
-   */
-  void pollHasWorked() {
-    if (hasFailedSincePoll && ++outdone >= MAX_OUTDONE) {
-      offeredAgainAt = System.nanoTime() + RETRY_WAY_AFTER.toNanos();
-    }
-    hasFailedSincePoll = false;
-  }
-
-  void linkEnded(Ending ending, List<OutgoingGrant> unanswered) {
+  void linkEnded(Answer reply, Throwable failure, boolean wasHeard, List<OutgoingGrant> open) {
     link = null;
-    unanswered.forEach(OutgoingGrant::renewWaitIfPatient);
-    ended(ending, unanswered);
-    submitHeld();
-  }
-
-  void ended(Ending ending, List<OutgoingGrant> unanswered) {
-    switch (ending) {
-      case NO_LINK -> linkAgainAt = System.nanoTime() + RETRY_WAY_AFTER.toNanos();
-      case NOT_OFFERED -> offeredAgainAt = System.nanoTime() + RETRY_WAY_AFTER.toNanos();
-      case REFUSED, BROKEN -> pause();
-      case CLEAN -> {}
-    }
-    for (OutgoingGrant grant : unanswered) {
-      if (ending == Ending.BROKEN) {
-        grant.holder.broke();
-      } else if (grant.results > 0) {
-        grant.holder.answered(Map.of());
-      } else if (ending == Ending.REFUSED) {
-        retryOnce(grant);
-      } else {
-        submit(grant);
-      }
-    }
+    ended(reply, failure, wasHeard, open);
+    advanceHeld();
   }
 
   /**
-   * The next subscription goes to another node. If that fails too, a consume call finds out why.
+   * Ends the grants that a subscription has left open.
+   *
+   * @param reply null after a failure
+   * @param wasHeard whether the node had begun to serve it
    */
-  private void retryOnce(OutgoingGrant grant) {
-    if (grant.wasRefused && (grant.patient == null || tryProbe(grant.patient))) {
-      grant.holder.unserved(Duration.ZERO);
+  void ended(Answer reply, Throwable failure, boolean wasHeard, List<OutgoingGrant> open) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof Dialogue.Unsupported) {
+      linkAgainAt = System.nanoTime() + RETRY_LINK_AFTER.toNanos();
+    }
+    if (cause instanceof Dialogue.Unsupported || (reply != null && reply.isSuccess())) {
+      open.forEach(it -> it.pool.responded(Map.of(), 0));
+      return;
+    }
+    pause();
+    if (reply != null && !wasHeard && reply.isDecision() && reply.status() != TOO_MANY_REQUESTS) {
+      open.forEach(it -> refuse(it, reply));
     } else {
-      grant.wasRefused = true;
-      submit(grant);
+      NoAnswerException why = reply == null ? failureOf(cause) : failureOf(reply, wasHeard);
+      open.forEach(it -> it.pool.failed(why));
     }
   }
 
-  /**
-   * Lets one patient consumer at a time make a consume call, so that a failure adds little load.
-   */
-  boolean tryProbe(Demand demand) {
-    boolean isFree = probe == null || probe.answer().isDone();
-    if (isFree) {
-      probe = demand;
-      demand.answer().thenRun(() -> steps.execute(this::pollHasWorked));
-    }
-    return isFree;
+  private static void refuse(OutgoingGrant grant, Answer refusal) {
+    Map<String, Answer> responses = new HashMap<>();
+    grant.seats.keySet().forEach(queue -> responses.put(queue, refusal));
+    grant.pool.responded(responses, 0);
   }
 
+  private static NoAnswerException failureOf(Throwable cause) {
+    return cause instanceof NoAnswerException it ? it : new NoAnswerException("" + cause, true);
+  }
+
+  private static NoAnswerException failureOf(Answer reply, boolean wasHeard) {
+    boolean isUnserved = reply.isDecision() || reply.isProblem("node-stops");
+    return new NoAnswerException(reply.description(), wasHeard || !isUnserved);
+  }
+
+  /** All consumers share this pause, so that an outage adds little load. */
   private void pause() {
-    hasFailedSincePoll = true;
-    Duration pause = pauses.next();
-    pauseEndsAt = System.nanoTime() + pause.toNanos();
-    afterOrAtClose(pause, this::submitHeld);
+    if (!isPausing) {
+      isPausing = true;
+      afterOrAtClose(
+          pauses.next(),
+          () -> {
+            isPausing = false;
+            advanceHeld();
+          });
+    }
   }
 
-  private void submitHeld() {
-    List<OutgoingGrant> all = List.copyOf(held);
+  private void advanceHeld() {
+    List<CreditPool> all = List.copyOf(held);
     held.clear();
-    all.forEach(OutgoingGrant::renewWaitIfPatient);
-    all.forEach(this::submit);
+    all.forEach(CreditPool::advance);
   }
 }

@@ -24,7 +24,7 @@ import selaras.client.messaging.Recipient;
  * The messages that one consumer has fetched and not yet given to the application.
  *
  * <p>It polls when the application asks for a message, and ahead of that as far as its {@link Pace}
- * allows. Only a poll for which somebody waits also waits at its node, and not for longer. So a
+ * allows. A poll waits at its node only for as long as the application waits or listens. So a
  * consumer that nobody uses has no poll in flight. The credit of a listener stands between its
  * polls, so that each send can bring its own lease.
  *
@@ -41,9 +41,6 @@ final class Inbox implements Recipient {
   private static final Logger LOG = System.getLogger("selaras.jms");
   private static final int MAX_POLL = Pace.MAX_AHEAD;
   private static final Duration MAX_POLL_WAIT = Duration.ofSeconds(5);
-
-  /** How long after its response a node counts as well, so that a poll may wait there at once. */
-  private static final long TRUST_NANOS = 1_000_000_000;
 
   /** Longer than the time between two heartbeats of a program. */
   private static final long SIGN_WAIT_NANOS = 1_500_000_000;
@@ -74,6 +71,9 @@ final class Inbox implements Recipient {
   /** The messages of the poll that is ending. Only the loop uses this list. */
   private final List<Handover> arriving = new ArrayList<>();
 
+  /** Whether a listener takes the messages, even if it is busy with one now. */
+  private boolean isListening;
+
   private boolean isWanted;
   private long wantedSince;
   private long wantedUntil;
@@ -89,7 +89,6 @@ final class Inbox implements Recipient {
   private boolean mayHaveCredit;
 
   private boolean wasLastPollFull;
-  private long trustedUntil = System.nanoTime();
   private JMSException failure;
   private boolean isFailureLasting;
   private boolean isFailureReported;
@@ -152,13 +151,14 @@ final class Inbox implements Recipient {
     this.onFailure = onFailure;
     this.hasLongSelector = source.hasLongSelector();
     LoopSettings settings =
-        new LoopSettings(name, LOG, Integer.MAX_VALUE, MAX_POLL_WAIT, messaging.timeout(), false);
+        new LoopSettings(name, LOG, Integer.MAX_VALUE, MAX_POLL_WAIT, messaging.timeout());
     this.loop = new ConsumeLoop(source, settings, this);
   }
 
   /** Notes that the application waits for a message, until it takes one or the time is over. */
   void want(long nanos, Thrown itsThrown) {
     thrown = itsThrown;
+    isListening = itsThrown == Thrown.NOTHING;
     long now = System.nanoTime();
     pace.asked(now);
     isWanted = true;
@@ -178,6 +178,7 @@ final class Inbox implements Recipient {
   /** Notes that the application no longer waits. */
   void wantNothing() {
     isWanted = false;
+    isListening = false;
     recallCredit();
     if (poll != PollState.NONE && pollWaits) {
       lock.afterUnlock(loop::cancelPoll);
@@ -357,9 +358,9 @@ final class Inbox implements Recipient {
   public boolean letsCreditStand() {
     return lock.get(
         () -> {
-          boolean isListening = thrown == Thrown.NOTHING && poll != PollState.OVERTAKING;
-          mayHaveCredit |= isListening;
-          return isListening;
+          boolean mayStand = isListening && poll != PollState.OVERTAKING;
+          mayHaveCredit |= mayStand;
+          return mayStand;
         });
   }
 
@@ -382,19 +383,11 @@ final class Inbox implements Recipient {
   public Duration pollWait(Duration proposed) {
     return lock.get(
         () -> {
-          long now = System.nanoTime();
-          long longest = (trustedUntil - now > 0 ? MAX_POLL_WAIT : proposed).toNanos();
-          long nanos = isAwaited() ? Math.max(0, Math.min(longest, wantedUntil - now)) : 0;
+          long left = isAwaited() ? Math.max(0, wantedUntil - System.nanoTime()) : 0;
+          long nanos = isListening ? proposed.toNanos() : Math.min(proposed.toNanos(), left);
           pollWaits = nanos > FIRST_PATIENCE_NANOS;
           return Duration.ofMillis((nanos + 999_999) / 1_000_000);
         });
-  }
-
-  @Override
-  public Duration grantWait(Duration pollWait) {
-    boolean isListening =
-        pollWait.equals(MAX_POLL_WAIT) && lock.get(() -> thrown == Thrown.NOTHING);
-    return isListening ? pollWait.plus(GRANT_MARGIN) : pollWait;
   }
 
   @Override
@@ -441,12 +434,10 @@ final class Inbox implements Recipient {
     if (answer != null && answer.isSuccess()) {
       failure = null;
       isFailureReported = false;
-      trustedUntil = System.nanoTime() + TRUST_NANOS;
       return;
     }
     failure = answer == null ? Failures.of(why) : Failures.of(answer);
     isFailureLasting = answer != null && !Failures.isPassing(answer);
-    trustedUntil = System.nanoTime();
     if (!isFailureReported && !isFailureThrown() && isFailureLasting) {
       isFailureReported = true;
       JMSException reported = failure;

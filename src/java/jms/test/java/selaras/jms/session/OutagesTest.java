@@ -395,30 +395,6 @@ final class OutagesTest extends InMemoryFixture {
   }
 
   @Test
-  void pollThatIsRepeatedAfterALostResponse_overtakesNothing() throws Exception {
-    open();
-    fill(3);
-    MessageConsumer consumer = faulty.createSession().createConsumer(queue);
-    network.fail("/queue/consume", Fault.REPETITION);
-    Future<Message> first = blocked(consumer::receive);
-    Eventually.holds("a response is lost", WAIT, () -> !network.affected().isEmpty());
-    network.repair();
-
-    assertThat(counted(first.get())).isEqualTo("0/1");
-    assertThat(counted(consumer.receiveNoWait())).isEqualTo("1/1");
-  }
-
-  @Test
-  void pollsThatAllNeedASecondAttempt_stillBringMessages() throws JMSException {
-    open();
-    fill(3);
-    network.fail("/queue/consume", Fault.FAILED_FIRST_ATTEMPT);
-
-    assertThat(receive(faulty.createSession().createConsumer(queue), 3))
-        .containsExactly("0", "1", "2");
-  }
-
-  @Test
   void pollsWhoseResponsesAreLost_costNoDeliveryAndNoPlace() throws Exception {
     open();
     fill(3);

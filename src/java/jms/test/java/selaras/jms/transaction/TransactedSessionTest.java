@@ -31,12 +31,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
+import selaras.client.memory.InMemorySubscription;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TransactionalQueues;
 import selaras.client.messaging.TransactionalQueues.Outgoing;
@@ -61,6 +63,11 @@ class TransactedSessionTest {
         return CompletableFuture.failedFuture(e);
       }
       return cluster.client.messaging().transport().send(call, timeouts);
+    }
+
+    @Override
+    public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+      return new InMemorySubscription(this, listener);
     }
 
     @Override

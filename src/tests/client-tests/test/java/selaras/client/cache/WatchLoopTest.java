@@ -20,10 +20,12 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 
@@ -50,6 +52,11 @@ class WatchLoopTest implements Transport {
     Sent its = new Sent(call, new CompletableFuture<>());
     sent.add(its);
     return its.answer;
+  }
+
+  @Override
+  public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+    return new InMemorySubscription(this, listener);
   }
 
   @Override

@@ -43,14 +43,6 @@ final class ApiCallTest {
   }
 
   @Test
-  void repeatedPoll_doesNotWait_andKeepsItsOtherValues() {
-    Target poll = Route.CONSUME.of("q").with("wait_ms", 5).with("poll_id", "&wait_ms=7");
-
-    assertThat(ApiCall.get(poll).repeated().target())
-        .hasToString("/queue/consume/q?wait_ms=0&poll_id=%26wait_ms%3D7");
-  }
-
-  @Test
   void messages_areWrittenWithTheirContents_andCountTheirEscapes() {
     JsonObject members = new JsonObject();
     members.addProperty("key", "\0".repeat(100));

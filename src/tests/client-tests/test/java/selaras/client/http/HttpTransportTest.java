@@ -40,7 +40,7 @@ final class HttpTransportTest {
   private static final CallTimeouts PATIENT =
       CallTimeouts.of(Duration.ofHours(3), Duration.ofHours(1));
   private static final CallTimeouts POLL =
-      new CallTimeouts(Duration.ofHours(2), Duration.ofHours(1), true, false, false);
+      new CallTimeouts(Duration.ofHours(2), Duration.ofHours(1), true, false);
   private static final CallTimeouts HASTY = CallTimeouts.of(WAIT, Duration.ofMillis(50));
   private static final CallTimeouts OF_CACHE = CallTimeouts.of(Duration.ofSeconds(1));
   private static final String SUCCESS = "{\"success\":true,\"lock_id\":1,\"queue\":1,\"key\":1}";

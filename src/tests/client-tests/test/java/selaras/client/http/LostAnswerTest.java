@@ -45,25 +45,6 @@ final class LostAnswerTest {
     }
   }
 
-  @Test
-  void poll_afterABrokenConnection_isRepeatedWithoutItsWait() throws Exception {
-    try (ServerSocket node = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        DelayedTasks delayedTasks = new DelayedTasks(Optional.empty());
-        HttpTransport transport = transportTo(node, delayedTasks)) {
-      node.setSoTimeout(60_000);
-      transport.send(
-          ApiCall.get(WrittenCalls.target("/queue/consume/orders?max=1&wait_ms=5000&poll_id=a")),
-          CallTimeouts.of(Duration.ofMinutes(1)));
-
-      try (Socket first = node.accept()) {
-        // a connection that ends before anything was written makes no attempt
-        assertThat(first.getInputStream().read()).isEqualTo('G');
-      }
-
-      assertThat(readAndDie(node)).contains("?max=1&wait_ms=0&poll_id=a");
-    }
-  }
-
   private HttpTransport transportTo(ServerSocket node, DelayedTasks delayedTasks) {
     return new HttpTransport(
             ServiceNodes.parse("http://127.0.0.1:" + node.getLocalPort()),

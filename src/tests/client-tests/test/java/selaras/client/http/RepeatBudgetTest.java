@@ -44,7 +44,7 @@ final class RepeatBudgetTest {
   RepeatBudgetTest() throws IOException {
     // as waits, they all get an HTTP connection
     ApiCall call = ApiCall.post(Route.PRODUCE.of("a"), new JsonObject());
-    CallTimeouts timeouts = new CallTimeouts(WAIT, Duration.ofMillis(50), true, false, false);
+    CallTimeouts timeouts = new CallTimeouts(WAIT, Duration.ofMillis(50), true, false);
     sends = Stream.generate(() -> transport.send(call, timeouts)).limit(CALLS).toList();
     Eventually.holds("sent", WAIT, () -> first.calls().size() == CALLS && timers.size() == CALLS);
   }
@@ -65,19 +65,21 @@ final class RepeatBudgetTest {
   }
 
   /** Lets every call become overdue, and then lets the first node answer the open ones. */
-  private long countRepeated(int answered) throws Exception {
+  private void assertRepeated(int expected, int answered) throws Exception {
     for (int i = 0; i < 3 * CALLS; i++) {
       timers.take().run();
     }
+    Eventually.holds("repeated", WAIT, () -> second.calls().size() >= expected);
     for (ScriptedServer.Call call : List.copyOf(first.calls()).subList(answered, CALLS)) {
       call.respond(200, SUCCESS);
     }
-    return sends.stream().filter(it -> !it.join().isOnlyAttempt()).count();
+    sends.forEach(CompletableFuture::join);
+    assertThat(second.calls()).hasSize(expected);
   }
 
   @Test
   void wholeClusterStalls_fewCallsAreRepeated() throws Exception {
-    assertThat(countRepeated(0)).isEqualTo(10);
+    assertRepeated(10, 0);
   }
 
   @Test
@@ -86,7 +88,7 @@ final class RepeatBudgetTest {
     first.calls().getFirst().respond(200, SUCCESS);
     CompletableFuture.anyOf(sends.toArray(CompletableFuture[]::new)).join();
 
-    assertThat(countRepeated(1)).isOne();
+    assertRepeated(1, 1);
   }
 
   @Test

@@ -14,11 +14,14 @@ import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
+import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.SharedCalls;
 import selaras.client.http.Transport;
+import selaras.client.memory.InMemorySubscription;
 import selaras.client.messaging.MessageSource.Receipt;
+import selaras.client.receive.SharedSubscription;
 
 /** A node may hold an acknowledgement only if nobody is waiting for it. */
 final class BackgroundAcknowledgementTest {
@@ -28,13 +31,20 @@ final class BackgroundAcknowledgementTest {
   private final List<Boolean> flags = new ArrayList<>();
   private final DelayedTasks timers = new DelayedTasks(Optional.of(never -> {}));
   private final SharedCalls<Receipt> calls =
-      new MessageSource(new Recording(), timers, () -> 0, "orders", HOUR, HOUR).acknowledgements;
+      new MessageSource(
+              new SharedSubscription(new Recording(), timers, () -> 0), "orders", HOUR, HOUR)
+          .acknowledgements;
 
   private final class Recording implements Transport {
     @Override
     public CompletableFuture<Answer> send(ApiCall call, CallTimeouts timeouts) {
       flags.add(call.payload().members().has("background"));
       return new CompletableFuture<>();
+    }
+
+    @Override
+    public Dialogue open(ApiCall call, Dialogue.Listener listener) {
+      return new InMemorySubscription(this, listener);
     }
 
     @Override

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import selaras.client.InMemoryCluster;
 import selaras.client.Selaras;
@@ -79,7 +78,7 @@ final class ConsumeLoopTest {
   void recipientThrows_loopGoesOn(String step) throws InterruptedException {
     client.sendAll("orders", List.of(1, 2));
     LoopSettings settings =
-        new LoopSettings("test", System.getLogger("selaras.client"), 1, WAIT, WAIT, false);
+        new LoopSettings("test", System.getLogger("selaras.client"), 1, WAIT, WAIT);
     ConsumeLoop loop =
         new ConsumeLoop(client.messaging().source("orders"), settings, new Failing(step));
     loop.wake();
@@ -87,16 +86,14 @@ final class ConsumeLoopTest {
     loop.stop();
   }
 
-  @ParameterizedTest
-  @CsvSource({"1, 1", "2, 30000"})
-  void pollAfterADelivery_waitsIfTheQueueWasEmptied(int room, long waitMillis)
-      throws InterruptedException {
+  @Test
+  void firstPoll_reportsOnItsQueueSoon_andLaterOnesWaitLonger() throws InterruptedException {
     BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
     Recipient recipient =
         new Recipient() {
           @Override
           public int room(int unsettled) {
-            return room;
+            return 1;
           }
 
           @Override
@@ -112,11 +109,11 @@ final class ConsumeLoopTest {
         };
     client.sendAll("orders", List.of(1));
     LoopSettings settings =
-        new LoopSettings("test", System.getLogger("selaras.client"), room, WAIT, WAIT, false);
+        new LoopSettings("test", System.getLogger("selaras.client"), 1, WAIT, WAIT);
     ConsumeLoop loop = new ConsumeLoop(client.messaging().source("orders"), settings, recipient);
     loop.wake();
-    assertThat(waits.take()).hasMillis(1);
-    assertThat(waits.take()).hasMillis(waitMillis);
+    assertThat(waits.take()).hasSeconds(3);
+    assertThat(waits.take()).isEqualTo(WAIT);
     loop.stop();
   }
 

@@ -73,7 +73,7 @@ final class LinkOpener implements AutoCloseable {
       boolean isSilence = e instanceof InterruptedIOException;
       boolean mayBeBlocked = link == null ? peer.dialer().usesProxy() : !(isSilence && hasWorked);
       if (mayBeBlocked && respondsByHttp(credentials)) {
-        throw new NoLinkException(e.toString(), false);
+        throw new NoLinkException(e.toString());
       }
       String why = e instanceof ConnectException ? e.getMessage() : e.toString();
       throw (ConnectException) new ConnectException(why).initCause(e);
@@ -93,7 +93,7 @@ final class LinkOpener implements AutoCloseable {
     Handshake response = Handshake.run(conduit, request.encode(peer.address(), false), "link");
     if (response.status() != Handshake.SWITCHING_PROTOCOLS
         || !response.head().contains(WebSockets.accept(key))) {
-      throw new NoLinkException(response.head().lines().findFirst().orElse(""), false);
+      throw new NoLinkException(response.head().lines().findFirst().orElse(""));
     }
     return response.rest();
   }

@@ -115,7 +115,7 @@ public final class LinkPool implements AutoCloseable {
     } else if (exchange.notes() == null) {
       http.send(exchange);
     } else {
-      exchange.response().completeExceptionally(new NoLinkException("not offered", true));
+      exchange.response().completeExceptionally(new NoLinkException("not offered"));
     }
   }
 

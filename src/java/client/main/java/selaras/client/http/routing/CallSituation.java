@@ -45,8 +45,6 @@ public record CallSituation(
     FREE,
     /** Without the budget, and silence is no failure, as in a wait for a lock. */
     PATIENT,
-    /** Once at each node. */
-    ONE_ROUND,
     /** Never. */
     ONCE
   }

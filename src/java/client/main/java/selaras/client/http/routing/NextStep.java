@@ -63,7 +63,7 @@ public record NextStep(Action action, int node, boolean spends, boolean blames) 
     int node = another(it);
     boolean blames = !it.isBusy() && it.policy() != Policy.PATIENT;
     if (node == NO_NODE) {
-      return it.policy() == Policy.ONE_ROUND ? of(Action.FAIL, blames) : of(Action.WAIT, false);
+      return of(Action.WAIT, false);
     }
     boolean isFree = it.policy() == Policy.FREE || it.policy() == Policy.PATIENT;
     if (isFree || (!it.isBusy() && it.left() <= it.elapsed())) {
@@ -84,15 +84,13 @@ public record NextStep(Action action, int node, boolean spends, boolean blames) 
     if (it.nodes().stream().anyMatch(Node::isOpen)) {
       return of(Action.WAIT, true);
     }
-    return of(it.policy() == Policy.ONE_ROUND ? Action.FAIL : Action.PAUSE, true);
+    return of(Action.PAUSE, true);
   }
 
   /** Returns an untried node, or else the first one of a new round. */
   private static int another(CallSituation it) {
     int node = untried(it);
-    return node != NO_NODE || it.policy() == Policy.ONE_ROUND
-        ? node
-        : best(it, index -> !it.nodes().get(index).isOpen());
+    return node != NO_NODE ? node : best(it, index -> !it.nodes().get(index).isOpen());
   }
 
   private static int untried(CallSituation it) {

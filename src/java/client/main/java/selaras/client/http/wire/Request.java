@@ -16,15 +16,9 @@ import selaras.link.Frame;
  * @param path the encoded path with its query, after the base path of the node
  * @param fields further header fields, whose values must not contain line breaks
  * @param template the path with <code>{}</code> for its name, or empty if no link takes the request
- * @param credit see {@link Frame.Ask}
  */
 public record Request(
-    String method,
-    String path,
-    Map<String, String> fields,
-    Payload body,
-    String template,
-    int credit) {
+    String method, String path, Map<String, String> fields, Payload body, String template) {
   public static final int MAX_LINK_CHARS = 256 << 10;
 
   private static final int KILOBYTE = 1_000;
@@ -32,7 +26,7 @@ public record Request(
 
   /** Creates a request that no link takes. */
   public Request(String method, String path, Map<String, String> fields, Payload body) {
-    this(method, path, fields, body, "", 0);
+    this(method, path, fields, body, "");
   }
 
   /** Returns whether a link may take it. A large request would delay all others there. */
@@ -65,8 +59,7 @@ public record Request(
             .map(it -> withBytes ? it : Content.ofJson(it.json()))
             .toList();
     String authorization = fields.getOrDefault("Authorization", "");
-    return new Frame.Ask(
-        id, method, path, authorization, body.indexed(), contents, credit, withBytes);
+    return new Frame.Ask(id, method, path, authorization, body.indexed(), contents, 0, withBytes);
   }
 
   /**

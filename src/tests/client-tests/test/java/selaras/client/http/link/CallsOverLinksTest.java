@@ -116,7 +116,7 @@ final class CallsOverLinksTest {
     Eventually.holds("pinged twice", () -> link.pings.get() >= 2 && link.frames.size() == 2);
     link.succeed(link.frames.getLast());
 
-    assertThat(slow.join().isOnlyAttempt()).isTrue();
+    assertThat(slow.join().isToRepetition()).isFalse();
   }
 
   @Test
@@ -171,8 +171,7 @@ final class CallsOverLinksTest {
     connect(node, other);
 
     assertThat(failureOf(transport.open(RECEIVE, (json, pushed) -> {}).end()))
-        .isInstanceOfSatisfying(
-            Unsupported.class, it -> assertThat(it.reason()).isEqualTo(Unsupported.Reason.NO_LINK));
+        .isInstanceOf(Unsupported.class);
     assertThat(sendMany(300, 1, PATIENT).stream().map(it -> it.number("connection")).distinct())
         .hasSizeLessThanOrEqualTo(6); // the sends have four, and may inherit those of other calls
   }
@@ -242,14 +241,12 @@ final class CallsOverLinksTest {
   }
 
   @Test
-  void dialogue_withAnOlderNode_isNotOffered() {
+  void dialogue_thatTheLinkDoesNotOffer_isUnsupported() {
     node.operations = List.of("POST /queue/produce/");
     connect(node);
 
     assertThat(failureOf(transport.open(RECEIVE, (json, pushed) -> {}).end()))
-        .isInstanceOfSatisfying(
-            Unsupported.class,
-            it -> assertThat(it.reason()).isEqualTo(Unsupported.Reason.NOT_OFFERED));
+        .isInstanceOf(Unsupported.class);
   }
 
   @Test

@@ -7,16 +7,19 @@ import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import selaras.client.Options;
 import selaras.client.Selaras;
 import selaras.client.http.link.LinkNode.Connection;
 import selaras.content.Content;
@@ -77,9 +80,10 @@ final class GrantsOverLinksTest {
   private final BlockingQueue<JsonObject> withdrawals = new LinkedBlockingQueue<>();
   private final Selaras client = Selaras.connect(node.uri().toString());
 
+  private volatile boolean holdsCalls;
+
   GrantsOverLinksTest() throws IOException {
-    node.operations =
-        List.of("GET /queue/consume/", "POST /queue/nack/", "POST /queue/ack/", Frame.RECEIVE);
+    node.operations = List.of("POST /queue/nack/", "POST /queue/ack/", Frame.RECEIVE);
     node.script = this::received;
   }
 
@@ -98,7 +102,9 @@ final class GrantsOverLinksTest {
       if (ask.target().contains("nack") && ask.json().contains("poll_id")) {
         withdrawals.add(JsonParser.parseString(ask.json()).getAsJsonObject());
       }
-      link.succeed(ask);
+      if (!holdsCalls) {
+        link.succeed(ask);
+      }
     }
   }
 
@@ -210,5 +216,55 @@ final class GrantsOverLinksTest {
     grants.take();
 
     assertThat(calls).noneMatch(it -> it.contains("nack"));
+  }
+
+  @Test
+  void brokenGrant_isNotFollowedByAnother_untilItIsWithdrawn() throws InterruptedException {
+    holdsCalls = true;
+    client.listen("a", 1, String.class, any -> {});
+    Grant first = grants.take();
+
+    first.respond(503, NOTHING_LEASED.replace("false", "true"));
+
+    assertThat(withdrawals.take().get("poll_id")).isEqualTo(first.json.get("poll_id"));
+    heartbeats.drainPermits();
+    heartbeats.acquire(2); // longer than any pause
+    assertThat(grants).isEmpty();
+    holdsCalls = false; // the call is repeated
+    assertThat(grants.take().json.get("poll_id")).isNotEqualTo(first.json.get("poll_id"));
+  }
+
+  @Test
+  void queueThatFails_isLeftOutForAWhile_andItsPoolGoesOn() throws InterruptedException {
+    var pool = client.pool(2);
+    pool.listen("b", String.class, any -> {});
+    Grant ofOne = grants.take();
+    pool.listen("a", String.class, any -> {});
+    ofOne.respondWith("");
+
+    grants.take().respond(503, NOTHING_LEASED);
+
+    JsonObject next = grants.take().json;
+    assertThat(next.has("limits") ? next.getAsJsonObject("limits").keySet() : Set.of())
+        .doesNotContain("b");
+    assertThat(next.get("wait_ms").getAsLong()).isPositive();
+  }
+
+  @Test
+  void errorsThatLastForTheTimeout_areLoggedWithTheirCause() throws InterruptedException {
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    Logger log = Logger.getLogger("selaras.client");
+    log.setFilter(line -> lines.add("" + line.getMessage()));
+    Options hasty = Options.defaults().withTimeout(Duration.ofMillis(500));
+    try (Selaras its = Selaras.connect(node.uri().toString(), hasty)) {
+      its.listen("a", 1, String.class, any -> {});
+      int errors = 0;
+      for (; lines.stream().noneMatch(it -> it.matches(".*cannot consume.*503.*")); errors++) {
+        grants.take().respond(503, NOTHING_LEASED);
+      }
+      assertThat(errors).as("the first one is hidden").isGreaterThan(1);
+    } finally {
+      log.setFilter(null);
+    }
   }
 }

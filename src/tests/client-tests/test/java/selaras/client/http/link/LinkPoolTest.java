@@ -95,7 +95,7 @@ final class LinkPoolTest {
 
   private CompletableFuture<JsonObject> send() {
     var request =
-        new Request("POST", "/queue/produce/a", Map.of(), Payload.NONE, "/queue/produce/{}", 0);
+        new Request("POST", "/queue/produce/a", Map.of(), Payload.NONE, "/queue/produce/{}");
     var exchange = Exchange.of(request, "sends");
     pool.send(exchange);
     return exchange

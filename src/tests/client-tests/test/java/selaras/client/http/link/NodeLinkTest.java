@@ -106,7 +106,7 @@ final class NodeLinkTest {
 
   private Exchange sent() {
     Exchange exchange =
-        Exchange.of(new Request("POST", "/lock", Map.of(), Payload.NONE, "/lock", 0), "locks");
+        Exchange.of(new Request("POST", "/lock", Map.of(), Payload.NONE, "/lock"), "locks");
     assertThat(link.send(exchange)).isTrue();
     return exchange;
   }
