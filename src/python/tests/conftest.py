@@ -111,6 +111,8 @@ class Handler(BaseHTTPRequestHandler):
             return (0, b"") if answer is DECLINE else HANG_UP
         if isinstance(answer, dict):
             return answer.get("status", 200), json.dumps(answer).encode()
+        if isinstance(answer, int):
+            return answer, b"<html>the page of a gateway</html>"
         # the page of a proxy, or JSON that is written already
         return (502, answer.encode()) if isinstance(answer, str) else (200, answer)
 
@@ -129,12 +131,10 @@ class Handler(BaseHTTPRequestHandler):
         length = int(self.headers["Content-Length"] or 0)
         body = json.loads(self.rfile.read(length)) if length else {}  # raises if the client has cut the request off
         ask = partial(self.ask, token=self.headers["Authorization"])
-        if self.path != "/receive":
-            answer = ask(self.command, self.path, body)
-        elif self.server.has_receive:
+        if self.path == "/receive" and self.path not in self.server.answers:
             answer = receive_over_http(ask, body)
         else:
-            answer = 404, json.dumps(problem(404, "not found")).encode()
+            answer = ask(self.command, self.path, body)
         if answer is HANG_UP:
             self.close_connection = True
             return
@@ -153,7 +153,7 @@ class Handler(BaseHTTPRequestHandler):
 class StandIn(ThreadingHTTPServer):
     request_queue_size = 200
     tls = None
-    has_receive = takes_carried_credit = True
+    takes_carried_credit = True
     holds_grants = is_mute = False
     """Whether subscriptions ask no queue for now, and whether they send no notes."""
     connections = upgrades = waited_ms = 0
@@ -221,11 +221,10 @@ def node():
         yield server
 
 
-@pytest.fixture(params=["subscription", "no-websocket", "0.9", "0.9-no-websocket"])
+@pytest.fixture(params=["subscription", "no-websocket"])
 def way(request, node):
     """Runs a test for each way in which workers can receive."""
-    node.has_receive = not request.param.startswith("0.9")
-    if request.param.endswith("no-websocket"):
+    if request.param == "no-websocket":
         node.on_upgrade = lambda: 400
     return request.param
 

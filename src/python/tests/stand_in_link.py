@@ -16,6 +16,7 @@ HANG_UP = object()
 DECLINE = object()
 OPERATIONS = [
     *(f"POST /queue/{verb}/" for verb in ("produce", "consume", "ack", "nack", "extend", "heartbeat")),
+    "POST /receive",
     *("POST /lock", "POST /lock/renew", "POST /unlock", "POST /cache", "GET /cache/", "DELETE /cache/", "GET /job//"),
 ]
 PART_BYTES = 30_000
@@ -142,6 +143,9 @@ class Subscription:
             time.sleep(0.01)
         self._link.reply(self._id, 200, b'{"results":[]}')
 
+    def refuse(self, problem):
+        self._link.reply(self._id, problem["status"], json.dumps(problem).encode())
+
     def _serve(self, grant):
         pool, server, pushes = grant["pool"], self._link.server, []
 
@@ -180,7 +184,7 @@ class Link:
         handler.send_header("Sec-WebSocket-Accept", base64.b64encode(digest.digest()).decode())
         handler.send_header("Sec-WebSocket-Protocol", "selaras.v1")
         handler.end_headers()
-        operations = [it.encode() for it in OPERATIONS + ["POST /receive"] * self.server.has_receive]
+        operations = [it.encode() for it in OPERATIONS]
         self.send(1, 0, struct.pack(">I", len(operations)) + strings(*operations) + bytes(4))
         try:
             while (message := self._read())[0] != 8:

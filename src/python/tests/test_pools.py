@@ -130,17 +130,6 @@ def test_abandoned_handler_keeps_its_slot(node, client, monkeypatch):
     eventually(lambda: gate.began == ["a", "b"])
 
 
-def test_without_subscriptions_busy_queues_share_by_weight(node, client):
-    node.has_receive = False
-    backlogs(node, a=100, b=100)
-    gate, pool = Gate(), client.pool(concurrency=1)
-    pool.worker("a", gate, weight=3)
-    pool.worker("b", gate)
-    gate.passes.release(200)
-    eventually(lambda: len(gate.began) > 50)
-    assert gate.began[10:50].count("b") == 10
-
-
 def test_grant_names_the_terms_of_each_queue(node, client):
     node.holds_grants = True
     pool = client.pool(concurrency=8)

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem, running_node
+from stand_in_link import DECLINE
 
 from selaras import Selaras
 from selaras._delivery.grants import parse_results
@@ -132,15 +133,64 @@ def test_503_of_a_queue_moves_the_subscription_to_another_node(node):
         eventually(lambda: other.bodies(ACK) and node.subscriptions[0].is_over)
 
 
-def test_refused_subscription_gives_way_to_polls_and_is_tried_again(node, client, skip_time):
-    node.on("/receive", problem(400, "bad request"))
+@pytest.mark.parametrize(
+    ("refusal", "text"),
+    [
+        (404, "status 404, but not from Selaras; workers need this route"),
+        (405, "status 405, but not from Selaras; workers need this route"),
+        (403, "status 403, but not from Selaras\n"),
+        (problem(404, "not found"), "404 not found: words about not found; workers need this route"),
+        (problem(400, "bad request"), "400 bad request: words about bad request\n"),
+    ],
+)
+def test_refused_route_is_logged_once_and_tried_again(node, client, caplog, way, refusal, text):
+    node.on("/receive", refusal)
     node.on(CONSUME, Backlog("q", 1))
-    worker = client.worker("q", id)
-    eventually(lambda: node.bodies(ACK))
+    client.worker("q", id)
+    eventually(lambda: len(node.bodies("/receive")) > 2)
+    assert not node.bodies(CONSUME)
     del node.answers["/receive"]
-    skip_time(60)
-    eventually(lambda: node.subscriptions)
-    assert worker.running
+    eventually(lambda: node.bodies(ACK))
+    assert caplog.text.count("cannot consume") == 1
+    assert f"POST /receive has failed at http://{node.address}: {text}" in caplog.text
+    assert way == "subscription" or not node.withdrawals
+
+
+@pytest.mark.usefixtures("way")
+@pytest.mark.parametrize("status", [401, 403])
+def test_refused_token_stops_a_new_worker_and_is_logged_by_a_running_one(node, caplog, status):
+    with Selaras(node.address, token="t") as client:
+        node.on("/receive", problem(status, "no entry"))
+        new = client.worker("q", id)
+        eventually(lambda: not new.running)
+        del node.answers["/receive"]
+        node.on(CONSUME, Backlog("q", 1))
+        running = client.worker("q", id)
+        eventually(lambda: node.bodies(ACK))
+        node.on("/receive", problem(status, "revoked"))
+        for link in node.links:
+            link.hang_up()
+        eventually(lambda: f"keeps trying: {status} revoked: words about revoked" in caplog.text)
+        assert (new.failure.status, running.running) == (status, True)
+
+
+def test_refusal_that_ends_an_open_subscription_stops_no_worker(node, client):
+    node.holds_grants = True
+    node.on(CONSUME, Backlog("q"))
+    worker = client.worker("q", id)
+    eventually(lambda: node.subscriptions and node.subscriptions[0].notes.count({}) > 1)
+    node.subscriptions[0].refuse(problem(403, "no permission for another queue"))
+    eventually(lambda: len(node.subscriptions) == 2)
+    assert (worker.running, len(node.withdrawals)) == (True, 1)
+
+
+@pytest.mark.parametrize(("answer", "links"), [(DECLINE, 1), (problem(401, "token of the gateway has expired"), 2)])
+def test_subscription_that_a_link_does_not_take_is_tried_again(node, client, answer, links):
+    node.on("/receive", lambda: node.answers.pop("/receive") and answer)
+    node.on(CONSUME, Backlog("q", 1))
+    client.worker("q", id)
+    eventually(lambda: node.bodies(ACK))
+    assert len(node.links) == links
 
 
 def test_expired_token_is_replaced_by_a_new_subscription(node):

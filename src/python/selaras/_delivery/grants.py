@@ -9,9 +9,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .._errors import SelarasError, error_of
+from .._errors import SelarasError, describe, error_of
 from .._network.pushes import with_messages
-from .._network.responses import NoResponse, Push, Response, Unreadable, parse_json
+from .._network.responses import NoResponse, Push, Reply, Response, Unreadable, parse_json
 from .._support.threads import now
 from .._transport.transport import Way
 from .loop import Loop
@@ -19,8 +19,7 @@ from .loop import Loop
 Outcome = dict[str, Any] | SelarasError
 """What a consume call would have returned or raised."""
 
-UNSUPPORTED = (400, 403, 404, 405, 413)
-"""After such a refusal of all grants, each queue is polled alone, and so gets the response that is its own."""
+_ROUTE_ADVICE = "; workers need this route, so a gateway must forward it"
 _CLOCK_MARGIN = 0.999
 _BODY_DEPTH = 6
 _STRINGS_AND_BRACKETS = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"|[][{}]')
@@ -55,7 +54,6 @@ class Grant:
     limits: dict[str, int]
     """The most messages of each queue that is not skipped."""
     on_result: Callable[[Grant, Result], None]
-    may_wait: bool = True
     concurrency: int | None = None
     """The size of a worker pool, which the console shows."""
     poll_id: str = field(default_factory=lambda: uuid.uuid4().hex)
@@ -85,17 +83,14 @@ class Grant:
 @dataclass(frozen=True)
 class Surroundings:
     loop: Loop
-    on_trouble: Callable[[Carrier, bool], None]
-    """Is told of a carrier that takes no more grants, and whether its node has refused subscriptions."""
+    on_trouble: Callable[[Carrier], None]
+    """Is told of a carrier that takes no more grants."""
     on_doubt: Callable[[], None]
     """Is told that one queue has failed. The others go on, but another node may now be the best."""
 
 
 class Carrier(ABC):
     """Takes grants to one node, and gives each exactly one result. Only the loop calls it."""
-
-    is_per_queue = False
-    """Whether a grant may name only one queue."""
 
     def __init__(self, way: Way, surroundings: Surroundings) -> None:
         self.way = way
@@ -124,29 +119,35 @@ class Carrier(ABC):
     def retire(self) -> None:  # noqa: B027
         """No more grants follow."""
 
-    def _failure_of(self, outcome: Response | NoResponse, is_of_queue: bool = False) -> SelarasError:
+    def _failure_of(self, ending: Reply | NoResponse, is_at_start: bool = True) -> SelarasError:
+        """Returns why a whole call has failed.
+
+        A refusal can stop a new worker. So the workers get it as their own only if it concerns the token with which
+        the call began, and not the route or one of the other grants.
+        """
+        try:
+            outcome = ending.parse() if isinstance(ending, Reply) else ending
+        except NoResponse as garbled:
+            outcome = garbled
         if self.way.judge(outcome):
-            if isinstance(outcome, Response) and (is_of_queue or self.is_per_queue):
-                self._on_doubt()
-            else:
-                self._on_trouble(self, False)
-        if isinstance(outcome, NoResponse):
-            return self.way.failure_of(outcome)
-        is_open = outcome.status >= 500 and outcome.body.get("may_have_been_applied", True)
-        return error_of(outcome.body, is_open)
+            self._on_trouble(self)
+        if isinstance(ending, NoResponse):
+            return self.way.failure_of(ending)
+        status = ending.status
+        if isinstance(outcome, Response) and (status >= 500 or status == 429 or (status in (401, 403) and is_at_start)):
+            return error_of(outcome.body, status >= 500 and outcome.body.get("may_have_been_applied", True))
+        why = describe(outcome.body) if isinstance(outcome, Response) else str(outcome)
+        advice = _ROUTE_ADVICE if status in (404, 405) else ""
+        return self.way.failure_of(NoResponse(why + advice, was_sent=not 400 <= status < 500))
 
     def _result_of(self, result: dict[str, Any]) -> Result:
         outcomes: dict[str, Outcome] = {}
         pauses = {it["queue"]: float(it["retry_after"]) for it in result.get("responses", ()) if "retry_after" in it}
         for response in result.get("responses", ()):
             queue, status, body = response["queue"], response["status"], response["body"]
-            if status < 300:
-                outcomes[queue] = body
-            else:
-                failure = outcomes[queue] = self._failure_of(
-                    Response(status, body, pauses.get(queue, 0)), is_of_queue=True
-                )
-                failure.may_have_been_applied |= status >= 500
+            outcomes[queue] = body if status < 300 else error_of(body, status >= 500)
+            if status >= 300 and self.way.judge(Response(status, body, 0)):
+                self._on_doubt()
         return Result(outcomes, True, result.get("waited_ms", 0) / 1000, pauses)
 
 

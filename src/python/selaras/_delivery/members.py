@@ -15,8 +15,6 @@ class Member(Protocol):
     queue: str
     _entry: dict[str, Any]
     _size: int
-    _priority: int
-    _weight: int
     _stopping: Flag
 
     def _busy(self) -> int: ...
@@ -24,8 +22,6 @@ class Member(Protocol):
     def _room(self) -> int: ...
 
     def _take(self, grant: Grant, result: Result) -> int: ...
-
-    def _pause(self, pause: float) -> None: ...
 
     def _check_handlers(self) -> None: ...
 

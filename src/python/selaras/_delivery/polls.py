@@ -1,26 +1,21 @@
-"""How workers receive without a subscription: behind a gateway that blocks WebSocket, or from a 0.9 node."""
+"""How workers receive without a link, as behind a gateway that blocks WebSocket."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from urllib.parse import quote, urlencode
 
 from .._errors import SelarasError
-from .._network.link import DECLINED
-from .._network.pushes import with_messages
-from .._network.responses import NoResponse, Reply, Request, Unreadable
+from .._network.responses import NoResponse, Reply, Request
 from .._support.threads import Cancelled, Flag, now, run_pooled_or_here
 from .._transport.transport import Way
-from .._values import given, segment, to_json
-from .grants import UNSUPPORTED, Carrier, Grant, Interrupted, Result, Surroundings, parse_results
+from .._values import to_json
+from .grants import Carrier, Grant, Interrupted, Result, Surroundings, parse_results
 
 _ANSWER_SECONDS = 5
 _CALLS_MAX = 3
 _COMMON_WAIT_SECONDS = 2
 _SHORT_WAIT_SECONDS = 0.1
-_QUEUE_WAIT_SECONDS = 5
 
 
 @dataclass(eq=False)
@@ -28,45 +23,21 @@ class _Poll:
     grants: list[Grant]
     wait: float
     cancel: Flag = field(default_factory=Flag)
-    began: float = field(default_factory=now)
+
+    def fail(self, failure: SelarasError) -> None:
+        for grant in self.grants:
+            grant.fail(failure)
 
 
 _Ending = Reply | NoResponse | Cancelled
 
 
-class _Polls(Carrier):
-    def __init__(self, way: Way, surroundings: Surroundings) -> None:
-        super().__init__(way, surroundings)
-        self._open: set[_Poll] = set()
-
-    def _ask_on_thread(self, poll: _Poll, request: Request, then: Callable[[_Poll, _Ending], None]) -> None:
-        def ask() -> None:
-            ending: _Ending
-            try:
-                ending = node.exchange(request, poll.wait + _ANSWER_SECONDS, poll.cancel, poll.wait)
-            except (NoResponse, Cancelled) as failure:
-                ending = failure
-            except Exception as failure:
-                ending = NoResponse(failure, was_sent=True)
-            self._loop.post(partial(then, poll, ending))
-
-        node = self.way.node
-        run_pooled_or_here(ask)
-
-    def _failure_in(self, ending: _Ending) -> SelarasError:
-        if isinstance(ending, Cancelled):
-            return Interrupted("the poll was cancelled", may_have_been_applied=True)
-        try:
-            return self._failure_of(ending.parse() if isinstance(ending, Reply) else ending)
-        except NoResponse as garbled:
-            return self._failure_of(garbled)
-
-
-class SharedPolls(_Polls):
+class Polls(Carrier):
     """Up to three HTTP calls carry the grants of all pools."""
 
     def __init__(self, way: Way, surroundings: Surroundings) -> None:
         super().__init__(way, surroundings)
+        self._open: set[_Poll] = set()
         self._waiting: list[Grant] = []
         self._deadline = 0.0
 
@@ -99,85 +70,29 @@ class SharedPolls(_Polls):
         is_last = sum(it.wait > _SHORT_WAIT_SECONDS for it in self._open) >= _CALLS_MAX - 1
         poll = _Poll(grants, _SHORT_WAIT_SECONDS if skips or is_last else self._deadline - now())
         for grant in grants:
-            grant.sent = poll.began
+            grant.sent = now()
         self._open.add(poll)
         body = to_json({"credit": [it.to_json(poll.wait, with_queues=True) for it in grants]})
-        self._ask_on_thread(poll, Request("POST", "/receive", body, self.way.authorization), self._ended)
+        run_pooled_or_here(partial(self._ask, poll, Request("POST", "/receive", body, self.way.authorization)))
+
+    def _ask(self, poll: _Poll, request: Request) -> None:
+        """Blocks, and so runs outside the loop."""
+        ending: _Ending
+        try:
+            ending = self.way.node.exchange(request, poll.wait + _ANSWER_SECONDS, poll.cancel, poll.wait)
+        except (NoResponse, Cancelled) as failure:
+            ending = failure
+        except Exception as failure:
+            ending = NoResponse(failure, was_sent=True)
+        self._loop.post(partial(self._ended, poll, ending))
 
     def _ended(self, poll: _Poll, ending: _Ending) -> None:
         self._open.remove(poll)
         self._loop.post(self._send)
-        if isinstance(ending, Reply) and ending.status in UNSUPPORTED:
-            self._on_trouble(self, True)
-            results = []
-        elif isinstance(ending, Reply) and ending.status == 200 and (parsed := parse_results(ending.text)) is not None:
-            results = parsed
-        else:
-            failure = self._failure_in(ending)
-            for grant in poll.grants:
-                grant.fail(failure)
-            return
+        if isinstance(ending, Cancelled):
+            return poll.fail(Interrupted("the poll was cancelled", may_have_been_applied=True))
+        if isinstance(ending, NoResponse) or ending.status != 200 or (results := parse_results(ending.text)) is None:
+            return poll.fail(self._failure_of(ending))
         by_pool = {it["pool"]: it for it in results}
         for grant in poll.grants:
             grant.end(self._result_of(by_pool[grant.pool]) if grant.pool in by_pool else Result())
-
-
-class QueuePolls(_Polls):
-    """Each grant is a consume call. On a link, these need neither connections nor threads."""
-
-    is_per_queue = True
-    _is_watching = False
-
-    def give(self, grant: Grant) -> None:
-        [queue] = [it for it in grant.queues if it["queue"] in grant.limits]
-        # The response does not say when its leases began, so the wait counts towards them.
-        poll = _Poll([grant], min(_QUEUE_WAIT_SECONDS, queue["visibility_ms"] / 3000) if grant.may_wait else 0)
-        query = {"wait_ms": round(1000 * poll.wait), "max": grant.most, "poll_id": grant.poll_id}
-        query |= {name: queue[name] for name in ("consumer", "visibility_ms")}
-        path = f"/queue/consume/{segment(queue['queue'])}?{urlencode(query, quote_via=quote)}"
-        body = to_json(given(selector=queue.get("selector")))
-        request = Request("POST", path, body, self.way.authorization, is_poll=True)
-        self._open.add(poll)
-        if (link := self.way.link) and link.takes(request):
-            call_id = link.start(request, lambda it: self._loop.post(partial(self._replied, poll, request, it)))
-            poll.cancel.listen(partial(link.cancel, call_id))
-        else:
-            self._ask_on_thread(poll, request, self._ended)
-        if not self._is_watching:
-            self._watch()
-
-    def hurry(self, grant: Grant, is_stop: bool) -> None:
-        for poll in [it for it in self._open if it.wait and grant in it.grants]:
-            self._give_up(poll, Cancelled())
-
-    def _watch(self) -> None:
-        for poll in [it for it in self._open if now() > it.began + it.wait + _ANSWER_SECONDS]:
-            self._give_up(poll, NoResponse(TimeoutError("timed out"), was_sent=True))
-        self._is_watching = bool(self._open)
-        if self._is_watching:
-            self._loop.later(1, self._watch)
-
-    def _give_up(self, poll: _Poll, ending: _Ending) -> None:
-        poll.cancel.set()
-        self._ended(poll, ending)
-
-    def _replied(self, poll: _Poll, request: Request, ending: _Ending) -> None:
-        if isinstance(ending, Reply) and ending.status == DECLINED and poll in self._open:
-            self._ask_on_thread(poll, request, self._ended)
-        else:
-            self._ended(poll, ending)
-
-    def _ended(self, poll: _Poll, ending: _Ending) -> None:
-        if poll not in self._open:
-            return
-        self._open.remove(poll)
-        [grant] = poll.grants
-        if not isinstance(ending, Reply) or ending.status >= 300:
-            return grant.fail(self._failure_in(ending))
-        try:
-            body = with_messages(ending.parse().body, ending.pushes)
-        except Unreadable as failure:
-            return grant.fail(failure)
-        except NoResponse as garbled:
-            return grant.fail(self._failure_in(garbled))
-        grant.end(Result(dict.fromkeys(grant.limits, body), is_answer=True))

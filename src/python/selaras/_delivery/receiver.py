@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 import itertools
-import random
 from functools import partial
 
 from .._errors import SelarasError
 from .._support.threads import backoff, log, now, run_pooled_or_here
-from .._transport.node import Node
 from .._transport.transport import Transport, Way
 from .grants import Carrier, Surroundings
 from .loop import Chores, Loop
 from .members import Members
-from .polls import QueuePolls, SharedPolls
+from .polls import Polls
 from .subscription import Subscription
 
 _TICK_SECONDS = 1
-_UNSUPPORTED_SECONDS = 60
 _STABLE_SECONDS = 5
 
 
@@ -27,7 +24,6 @@ class Receiver:
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
         self._pools: dict[Members, None] = {}
-        self._unsupported_until: dict[Node, float] = {}
         self._troubles = 0
         self._latest_trouble = 0.0
         self._is_ticking = self._is_finding = False
@@ -89,17 +85,12 @@ class Receiver:
             self._find_way(self._pause_after_trouble())
 
     def _follow(self, way: Way) -> None:
-        is_refused = now() < self._unsupported_until.get(way.node, 0)
-        is_per_queue = is_refused or (way.link is not None and not way.link.offers("POST", "/receive"))
         old = self.carrier
-        if old and (old.way.node, old.way.link, old.is_per_queue) == (way.node, way.link, is_per_queue):
+        if old and (old.way.node, old.way.link) == (way.node, way.link):
             old.way = way
             return
         surroundings = Surroundings(self.loop, self._note_trouble, self._find_way)
-        if is_per_queue:
-            self._replace(QueuePolls(way, surroundings))
-        else:
-            self._replace(Subscription(way, way.link, surroundings) if way.link else SharedPolls(way, surroundings))
+        self._replace(Subscription(way, way.link, surroundings) if way.link else Polls(way, surroundings))
         for pool in self._pools:
             pool.refresh_soon()
 
@@ -108,9 +99,7 @@ class Receiver:
         if old:
             old.retire()
 
-    def _note_trouble(self, carrier: Carrier, is_unsupported: bool) -> None:
-        if is_unsupported:
-            self._unsupported_until[carrier.way.node] = now() + _UNSUPPORTED_SECONDS * random.uniform(0.7, 1)
+    def _note_trouble(self, carrier: Carrier) -> None:
         if carrier is self.carrier:
             self._replace(None)
             self._find_way(self._pause_after_trouble())

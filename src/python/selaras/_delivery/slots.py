@@ -16,8 +16,6 @@ M = TypeVar("M", bound=Member)
 POLL_MAX = 100
 _EMPTY_SECONDS = 0.1
 """The least time between two grants that a node answers with nothing."""
-_REST_SECONDS = (0.25, 10)
-_REST_SECONDS_PER_QUEUE = 0.005
 
 
 class Slots(Generic[M]):
@@ -40,7 +38,6 @@ class Slots(Generic[M]):
         self._number = 0
         self._open: tuple[Grant, Carrier] | None = None
         self._granted: list[M] = []
-        self._turns = _Turns[M]()
         self._is_due = self._is_paused = False
         self._has_grown = False
         """Whether a worker has joined since the latest grant."""
@@ -54,7 +51,6 @@ class Slots(Generic[M]):
     def remove(self, worker: M) -> None:
         self.workers = tuple(it for it in self.workers if it is not worker)
         self._lingering = [it for it in (*self._lingering, worker) if it._busy()]
-        self._turns.forget(worker)
         self.refresh_soon()
 
     def open_poll_of(self, worker: M) -> str | None:
@@ -69,9 +65,9 @@ class Slots(Generic[M]):
     def carry_credit(self) -> tuple[dict[str, Any], Callable[[], None]]:
         """Returns the fields with which an acknowledgement carries the next grant, and a task for its end."""
         carrier = self.receiver.carrier
-        if self._open or not carrier or carrier.is_per_queue:
+        if self._open or not carrier:
             return {}, self.refresh_soon
-        grant = self._next_grant(carrier)
+        grant = self._next_grant()
         if not (grant and carrier.can_carry(grant)):
             return {}, self.refresh_soon
         self._open = grant, carrier
@@ -88,14 +84,14 @@ class Slots(Generic[M]):
             self._hurry_if_outdated(*self._open)
         elif not self.workers:
             self.receiver.remove(self)
-        elif (carrier := self.receiver.carrier) and (grant := self._next_grant(carrier) or self._description(carrier)):
+        elif (carrier := self.receiver.carrier) and (grant := self._next_grant() or self._description()):
             self._has_grown = False
             self._open = grant, carrier
             carrier.give(grant)
 
-    def _description(self, carrier: Carrier) -> Grant | None:
+    def _description(self) -> Grant | None:
         """A full pool names its new queues in a grant that skips them all, so that the console knows their consumer."""
-        if not (self._has_grown and self.is_shared) or carrier.is_per_queue:
+        if not (self._has_grown and self.is_shared):
             return None
         if not (queues := [it._entry for it in self.workers if not it._stopping.is_set()]):
             return None
@@ -116,7 +112,7 @@ class Slots(Generic[M]):
             grant.is_ending = True
             carrier.hurry(grant, all(stops))
 
-    def _next_grant(self, carrier: Carrier) -> Grant | None:
+    def _next_grant(self) -> Grant | None:
         free = self.concurrency - sum(it._busy() for it in (*self.workers, *self._lingering))
         free -= self.unready()  # read last, since a slot becomes unready before its run ends
         if free <= 0 or self._is_paused:
@@ -126,9 +122,6 @@ class Slots(Generic[M]):
         active = [it for it in self.workers if it in rooms or not it._stopping.is_set()]
         if active != self._active:
             self._active, self._queues = active, [it._entry for it in active]
-        takes_turns = carrier.is_per_queue and len(active) > 1
-        if takes_turns:
-            rooms = self._turns.choose(rooms)
         if not rooms:
             return None
         self._number += 1
@@ -136,9 +129,7 @@ class Slots(Generic[M]):
         most = min(sum(rooms.values()), max(free, *rooms.values()), POLL_MAX)
         limits = {worker.queue: room for worker, room in rooms.items()}
         size = self.concurrency if self.is_shared else None
-        return Grant(
-            self.id, self._number, most, self._queues, limits, self._take, may_wait=not takes_turns, concurrency=size
-        )
+        return Grant(self.id, self._number, most, self._queues, limits, self._take, concurrency=size)
 
     def _take(self, grant: Grant, result: Result) -> None:
         self._open, granted, self._granted = None, self._granted, []
@@ -150,18 +141,8 @@ class Slots(Generic[M]):
             for it in granted
             if is_for_all or it.queue in result.outcomes or it._stopping.is_set()
         )
-        if not grant.may_wait:
-            self._take_turn(granted[0], count, now() - grant.sent)
-        elif result.is_answer and not (count or grant.is_ending) and all(it._room() for it in granted):
+        if result.is_answer and not (count or grant.is_ending) and all(it._room() for it in granted):
             self._pause(grant.sent + _EMPTY_SECONDS - now())
-
-    def _take_turn(self, worker: M, count: int, took: float) -> None:
-        """An empty queue rests for long enough that all others get their turn, however many are empty."""
-        if count:
-            self._turns.charge(worker, count)
-        else:
-            rest = len(self.workers) * max(_REST_SECONDS_PER_QUEUE, 2 * took)
-            worker._pause(min(max(rest, _REST_SECONDS[0]), _REST_SECONDS[1]))
 
     def _pause(self, seconds: float) -> None:
         self._is_paused = seconds > 0
@@ -169,28 +150,3 @@ class Slots(Generic[M]):
             self.receiver.loop.later(seconds, partial(self._pause, 0))
         else:
             self.refresh_soon()
-
-
-class _Turns(Generic[M]):
-    """Chooses the queue to poll, if the node cannot: by priority, and then by weight (stride scheduling)."""
-
-    def __init__(self) -> None:
-        self._passes: dict[M, float] = {}
-        self._floors: dict[int, float] = {}
-        """The latest pass of each priority. A queue saves up no turns while it is empty."""
-
-    def choose(self, rooms: dict[M, int]) -> dict[M, int]:
-        if not rooms:
-            return {}
-        worker = min(rooms, key=lambda it: (-it._priority, self._pass_of(it)))
-        return {worker: rooms[worker]}
-
-    def charge(self, worker: M, count: int) -> None:
-        self._floors[worker._priority] = self._pass_of(worker)
-        self._passes[worker] = self._floors[worker._priority] + count / worker._weight
-
-    def forget(self, worker: M) -> None:
-        self._passes.pop(worker, None)
-
-    def _pass_of(self, worker: M) -> float:
-        return max(self._passes.get(worker, 0), self._floors.get(worker._priority, 0))

@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from .._errors import SelarasError, UnavailableError
+from .._errors import SelarasError
 from .._network.link import DECLINED, Link
 from .._network.responses import NoResponse, Push, Reply, Request
 from .._support.threads import now
 from .._transport.transport import Way
 from .._values import batches, to_json
-from .grants import UNSUPPORTED, Carrier, Grant, Result, Surroundings, parse_results
+from .grants import Carrier, Grant, Result, Surroundings, parse_results
 
 _WAIT_SECONDS = 30
 _TICK_SECONDS = 1
@@ -40,7 +40,7 @@ class Subscription(Carrier):
         self._known: dict[int, list[dict[str, Any]]] = {}
         """The queues that the node has for each pool."""
         self._quiet_ticks = 0
-        self._is_retired = self._has_ended = False
+        self._has_heard = self._is_retired = self._has_ended = False
 
     def give(self, grant: Grant) -> None:
         self._carried.discard(grant)
@@ -126,7 +126,7 @@ class Subscription(Carrier):
             self.give(grant)
 
     def _heard(self, text: bytes, pushes: Sequence[Push]) -> None:
-        self._quiet_ticks = 0
+        self._quiet_ticks, self._has_heard = 0, True
         if (results := parse_results(text, pushes)) is None:
             return self._break("a note is not JSON, or does not match its pushes")
         for each in results:
@@ -142,7 +142,7 @@ class Subscription(Carrier):
         others = [it for it in responses if it["status"] not in (401, 403)]
         if len(others) == len(responses) or self.way.authorization == self._authorization:
             return result
-        self._on_trouble(self, False)
+        self._on_trouble(self)
         return result | {"responses": others}
 
     def _replied(self, outcome: Reply | NoResponse) -> None:
@@ -151,19 +151,13 @@ class Subscription(Carrier):
         if isinstance(outcome, NoResponse):
             return self._end(self._failure_of(outcome))
         if outcome.status == 200:
-            self._heard(outcome.text, outcome.pushes)
             return self._end(None)
         if outcome.status == DECLINED:
-            return self._end(None)
-        try:
-            failure = self._failure_of(outcome.parse())
-        except NoResponse as garbled:
-            failure = self._failure_of(garbled)
-        if outcome.status == 401 and not self._authorization:
-            self._link.retire()  # the token that a gateway has added to its handshake may have expired
-        if outcome.status in UNSUPPORTED:
-            self._on_trouble(self, True)
-            failure = UnavailableError(f"the subscription was refused: {failure}")
+            return self._end(self.way.failure_of(NoResponse("the node has declined it", was_sent=False)))
+        is_expired = outcome.status == 401 and not self._authorization
+        if is_expired:  # a gateway has added the token to the handshake, and will add a newer one to the next
+            self._link.retire()
+        failure = self._failure_of(outcome, is_at_start=not (self._has_heard or is_expired))
         failure.may_have_been_applied = True
         self._end(failure)
 
@@ -174,7 +168,7 @@ class Subscription(Carrier):
 
     def _end(self, failure: SelarasError | None) -> None:
         self._has_ended = self._is_retired = True
-        self._on_trouble(self, False)
+        self._on_trouble(self)
         grants, self._grants = self._grants, {}
         self._carried.clear()
         for grant in grants.values():

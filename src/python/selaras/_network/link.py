@@ -87,21 +87,15 @@ class Link:
         is_stale = now() - self._heard >= _STALE_SECONDS
         return not (self._is_retired or self._failure or is_stale or sys.is_finalizing())  # which freezes its thread
 
-    def offers(self, method: str, path: str) -> bool:
-        operation = f"{method} {path.partition('?')[0]}"
-        with_one_name = operation.rpartition("/")[0]
-        forms = (operation, f"{with_one_name}/", f"{with_one_name.rpartition('/')[0]}//")
-        return any(form in (self._operations or ()) for form in forms)
-
     def takes(self, request: Request) -> bool:
         """The node would give the token of the handshake to a call that has none."""
         has_capacity = len(self._calls) < _CALLS_MAX and len(self._unsent) < _UNSENT_MAX_BYTES
         is_small = len(request.path) + len(request.data or b"") <= self._address.link_request_max_bytes
         is_own_token = bool(request.authorization) or not self._has_token
         ends_with_reply = request.path != "/receive"  # on a link, that call stays open and sends notes
-        is_exact = request.is_poll or not request.path.startswith("/queue/consume/")  # pushes lack property labels
+        is_exact = not request.path.startswith("/queue/consume/")  # pushes lack property labels
         fits = has_capacity and is_small and is_own_token and ends_with_reply and is_exact
-        return fits and self.offers(request.method, request.path)
+        return fits and self._offers(request.method, request.path)
 
     def is_receiving(self, call_id: int) -> bool:
         """Whether a note or the reply has begun to arrive, and so may hold up the call's later ones."""
@@ -156,6 +150,12 @@ class Link:
             with suppress(KeyError):
                 while True:
                     self._calls.popitem()[1].on_end(NoResponse(failure, was_sent=True))
+
+    def _offers(self, method: str, path: str) -> bool:
+        operation = f"{method} {path.partition('?')[0]}"
+        with_one_name = operation.rpartition("/")[0]
+        forms = (operation, f"{with_one_name}/", f"{with_one_name.rpartition('/')[0]}//")
+        return any(form in (self._operations or ()) for form in forms)
 
     def _exchange(self, selector: selectors.BaseSelector) -> None:
         selector.register(self._alarm, selectors.EVENT_READ)
@@ -247,7 +247,6 @@ class Link:
                 self._received(whole)
 
     def _received(self, received: Frame) -> None:
-        pushes = [read_push(it) for it in received.pushes]
         if received.kind == WELCOME:
             self._operations = {received.text() for _ in range(received.number())}
         elif received.kind == REPLY:
@@ -256,10 +255,10 @@ class Link:
             self._is_retired |= bool(is_leaving)
             self.has_replied = True
             if call := self._calls.pop(received.call_id, None):
-                call.on_end(Reply(status, retry_after, text, pushes))
+                call.on_end(Reply(status, retry_after, text))
         elif received.kind == NOTE:
             self.has_replied = True
             if (call := self._calls.get(received.call_id)) and call.on_note:
-                call.on_note(received.string(), pushes)
+                call.on_note(received.string(), [read_push(it) for it in received.pushes])
         else:
             raise ProtocolError(f"a frame has the unexpected type {received.kind}")

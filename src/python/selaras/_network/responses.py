@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import ssl
-from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -21,8 +20,6 @@ class Request(NamedTuple):
     data: bytes | None
     authorization: str
     """The value of the header, or an empty string."""
-    is_poll: bool = False
-    """Whether it is the consume call of a worker, which takes its messages as pushes too."""
 
 
 @dataclass(frozen=True)
@@ -45,7 +42,6 @@ class Reply(NamedTuple):
     status: int
     retry_after: str
     text: bytes
-    pushes: Sequence[Push] = ()
 
     def parse(self) -> Response:
         body = parse_json(self.text)

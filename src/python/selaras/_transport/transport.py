@@ -111,7 +111,7 @@ class Way:
         return meaning != "decided"
 
     def failure_of(self, failure: NoResponse) -> UnavailableError:
-        error = UnavailableError(f"receiving has failed at {self.node.address}: {failure}", None, failure.was_sent)
+        error = UnavailableError(f"POST /receive has failed at {self.node.address}: {failure}", None, failure.was_sent)
         error.__cause__ = failure
         return error
 

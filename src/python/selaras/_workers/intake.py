@@ -94,10 +94,6 @@ class Intake:
             self._has_warned |= self.warn(status, f"cannot consume, and keeps trying: {failure}")
         self._on_change()
 
-    def pause(self, seconds: float) -> None:
-        self._holds += 1
-        self._receiver.loop.later(seconds, self._release)
-
     def warn(self, reason: object, text: str) -> bool:
         if is_due := now() >= self._logged.get(reason, -math.inf) + _LOG_SECONDS:
             self._logged[reason] = now()
@@ -110,6 +106,10 @@ class Intake:
             return not self._slots.has_been_served
         return not self._has_polled and refusal.status in ((400,) if self._slots.is_shared else (400, 403, 404))
 
+    def _pause(self, seconds: float) -> None:
+        self._holds += 1
+        self._receiver.loop.later(seconds, self._release)
+
     def _release(self, *ignored: object) -> None:
         self._holds -= 1
         self._on_change()
@@ -121,7 +121,7 @@ class Intake:
             self._withdraw(poll_id)
         if not isinstance(failure, Interrupted):
             asked = min(retry_after, _RETRY_AFTER_MAX_SECONDS) * random.uniform(1, 1.5)
-            self.pause(max(backoff(self._failures + 1), asked))
+            self._pause(max(backoff(self._failures + 1), asked))
             self.note_failure(failure)
 
     def _withdraw(self, poll_id: str) -> None:
@@ -151,4 +151,4 @@ class Intake:
         if since and sent - since >= _QUIET_STANDBY_SECONDS and not self._has_logged_standby:
             self._has_logged_standby = True
             log.warning("the worker of %r stands by: %s", self._consumer.queue, _STANDBY_REASONS.get(reason, reason))
-        self.pause(sent + (0.5 if reason == "inactive" else 0.1) - now())
+        self._pause(sent + (0.5 if reason == "inactive" else 0.1) - now())

@@ -99,7 +99,7 @@ class Worker:
         self._work = work
         self._slots = slots
         self._loop = slots.receiver.loop
-        self._size, self._priority, self._weight = work.size or 1, work.priority, work.weight
+        self._size = work.size or 1
         self._entry = consumer.entry | given(
             priority=work.priority or None, weight=work.weight if work.weight > 1 else None
         )
@@ -188,9 +188,6 @@ class Worker:
         concurrency = self._work.concurrency
         is_behind = self._unsettled_repeats or len(self._unsettled) >= max(_UNSETTLED_MAX, concurrency)
         return 0 if is_behind or self._stopping.is_set() or not self._intake.is_ready else concurrency - self._busy()
-
-    def _pause(self, pause: float) -> None:
-        self._intake.pause(pause)
 
     def _note_failure(self, failure: Exception) -> None:
         self._intake.note_failure(failure)
