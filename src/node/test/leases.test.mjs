@@ -93,11 +93,11 @@ test("a stop ends although handler and cluster hang", async (t) => {
 });
 
 test("a poll that a stop cuts off is withdrawn", async (t) => {
-  const { client, requests, withdrawals, bodies } = await standIn(t, { [CONSUME]: [() => new Promise(() => {})] });
+  const { client, withdrawals, bodies } = await standIn(t, { [CONSUME]: [() => new Promise(() => {})] });
   const worker = client.worker("q", String);
-  await eventually(() => requests.length);
+  await eventually(() => bodies(CONSUME).length);
   await worker.stop();
-  assert.ok(requests[0].url.includes(`poll_id=${withdrawals[0].poll_id}&`));
+  assert.equal(withdrawals[0].poll_id, bodies(CONSUME)[0].poll_id);
   assert.deepEqual(bodies(NACK), []);
 });
 

@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { block, sleep } from "./clock.mjs";
 import { FrameReader } from "../dist/network/frames.js";
-import { ASK, CANCEL, clientOf, frame, LAST_PART, note, PART, push, REFUSE, reply, startNode } from "./linked-node.mjs";
-import { ACK, CONSUME, delivery, eventually, problem, SEND } from "./stand-in.mjs";
+import { ASK, clientOf, frame, LAST_PART, note, PART, push, REFUSE, reply, startNode } from "./linked-node.mjs";
+import { CONSUME, delivery, eventually, problem, SEND } from "./stand-in.mjs";
 
 async function awaitLink(client) {
   for (let sent = 0; (await client.send("q", 0)) !== "link"; await sleep(20)) assert.ok(++sent < 500);
@@ -209,23 +209,6 @@ test("each call has its own token, and never inherits that of the handshake", as
   );
 });
 
-test("at a 0.9 node, a worker writes its acknowledgement ahead of its next poll, and cancels that when it stops", async (t) => {
-  const { node, client } = await linked(t);
-  const waiting = [delivery(1), delivery(2)];
-  node.serve = ({ type, id, path }, link) => {
-    if (type !== ASK || (path === CONSUME && !waiting.length)) return;
-    if (path === CONSUME) link.send(push(id, waiting.shift()));
-    link.send(reply(id, { success: true }));
-  };
-  const worker = client.worker("q", () => {});
-  await eventually(() => node.frames.length === 5);
-  await worker.stop();
-  assert.deepEqual(
-    node.frames.slice(0, 6).map((it) => it.path ?? it.type),
-    [CONSUME, ACK, CONSUME, ACK, CONSUME, CANCEL],
-  );
-});
-
 /** Lets ten seconds pass, and waits until the client has read the reply to its ping. */
 async function nextPing(link) {
   block(10_000);
@@ -249,12 +232,15 @@ test("a link that was closed as unused reopens without a pause", async (t) => {
   assert.equal(await client.send("q", 1), "link");
 });
 
-test("a reply that was buffered during a long freeze does not make the link trusted again", async (t) => {
+test("a result that was buffered during a long freeze does not make the link trusted again", async (t) => {
   const { node, client } = await linked(t);
   const usual = node.serve;
   node.serve = ({ id }, link) => {
     node.serve = usual;
-    link.send(reply(id, delivery(1)));
+    link.send(push(id, delivery(1)));
+    link.send(
+      note(id, { results: [{ pool: 1, number: 1, responses: [{ queue: "q", status: 200, pushed: 1, body: {} }] }] }),
+    );
     block(30_000);
   };
   const sent = new Promise((resolve) => client.worker("q", () => resolve(client.send("q", 1))));

@@ -9,7 +9,13 @@ import "./clock.mjs";
 
 export const [WELCOME, ASK, CANCEL, PUSH, REPLY, PART, LAST_PART, END_OF_WAIT, NOTE] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const VERBS = ["produce", "consume", "ack", "nack", "extend", "heartbeat"];
-const OPERATIONS = ["POST /lock", "POST /unlock", "GET /job//", ...VERBS.map((it) => `POST /queue/${it}/`)];
+const OPERATIONS = [
+  "POST /lock",
+  "POST /unlock",
+  "GET /job//",
+  "POST /receive",
+  ...VERBS.map((it) => `POST /queue/${it}/`),
+];
 
 const number = (value) => Buffer.from((value >>> 0).toString(16).padStart(8, "0"), "hex");
 const string = (value) => Buffer.concat([number(Buffer.byteLength(value)), Buffer.from(value)]);
@@ -65,6 +71,7 @@ export async function startNode(t, tls) {
     };
     node.requests.push(asked);
     const answer = await node.answer(asked, response);
+    if (typeof answer === "number") return response.writeHead(answer).end("<html>the page of a gateway</html>");
     response.writeHead(answer.status ?? 200).end(JSON.stringify(answer));
   });
   node.links = new WebSocketServer({ noServer: true });

@@ -67,6 +67,16 @@ for (const mode of MODES) {
     assert.match(`${client.warnings}`, /"secret" cannot consume/);
   });
 
+  test(`a token that expires stops no worker of a pool that has been served: ${mode}`, async (t) => {
+    const { client, queues, add, settled, finishOne } = await start(t, mode, 1);
+    const workers = [add("busy", 1), add("idle", 0)];
+    await settled(1);
+    queues.refusals.set("idle", problem(401, "unauthorized"));
+    finishOne();
+    await eventually(() => /"idle" cannot consume/.test(client.warnings));
+    assert.ok(workers.every((it) => it.running));
+  });
+
   test(`workers join and leave a waiting pool: ${mode}`, async (t) => {
     const { queues, pool, began, add, settled, finishOne } = await start(t, mode, 2);
     const first = add("first", 0);
@@ -82,18 +92,6 @@ for (const mode of MODES) {
     assert.throws(() => add("third", 0), /closed/);
   });
 }
-
-test("against a 0.9 node, busy queues share the slots by weight, behind many empty ones", async (t) => {
-  const { queues, pool } = await start(t, "0.9", 1);
-  for (let n = 0; n < 20; n++) pool.worker(`empty${n}`, String, { priority: 1 });
-  for (const [queue, weight] of Object.entries({ heavy: 3, light: 1 })) {
-    queues.add(queue, ...new Array(100).fill(queue));
-    pool.worker(queue, String, { weight });
-  }
-  await eventually(() => queues.acked.length >= 40);
-  const light = queues.acked.slice(0, 40).filter((it) => it === "light").length;
-  assert.ok(Math.abs(light - 10) <= 1, `${light}`);
-});
 
 test("a mistake in a pool is refused at once", async (t) => {
   const { client, pool } = await start(t, "link", 2);

@@ -1,15 +1,15 @@
 // Lets a stand-in serve queues as docs/reference/receive.md says, apart from weights.
 import { ASK, CANCEL, END_OF_WAIT, NOTE, note, pushAll, REFUSE, reply, startNode } from "./linked-node.mjs";
-import { delivery, problem } from "./stand-in.mjs";
+import { delivery } from "./stand-in.mjs";
 
-export const MODES = ["link", "http", "0.9"];
+export const MODES = ["link", "http"];
 
 export class Queues {
   ready = new Map();
   leased = new Map();
   refusals = new Map();
   acked = [];
-  /** The calls and grants that wait for a message. Each returns whether it has ended. */
+  /** The grants that wait for a message. Each returns whether it has ended. */
   waiting = new Set();
   count = 0;
 
@@ -55,7 +55,9 @@ export class Queues {
     return { cancel, end: () => attempt(true) };
   }
 
-  settle(verb, queue, { receipt, receipts = [receipt], poll_id }) {
+  /** Answers a call other than a subscription. */
+  settle({ path, body: { receipt, receipts = [receipt], poll_id } }) {
+    const [, , verb, queue] = path.split("/");
     for (const [its, lease] of verb === "ack" || verb === "nack" ? this.leased : []) {
       if (!receipts.includes(its) && !(lease.poll_id === poll_id && lease.queue === queue)) continue;
       this.leased.delete(its);
@@ -64,15 +66,6 @@ export class Queues {
     }
     this.wake();
     return { success: true };
-  }
-
-  /** Answers a call other than a subscription. Returns a function that cancels it. */
-  call({ url, path, body }, done) {
-    const [, , verb, queue] = path.split("/");
-    if (verb !== "consume") return void done(this.settle(verb, queue, body));
-    const { max, wait_ms, poll_id } = Object.fromEntries(new URLSearchParams(url.split("?")[1]));
-    const grant = { max: Number(max), wait_ms: Number(wait_ms), poll_id, queues: [{ queue }] };
-    return this.spend(grant, (result) => done(result.responses[0].body)).cancel;
   }
 }
 
@@ -102,12 +95,10 @@ class Subscription {
 export async function startQueueNode(t, mode = "link", queues = new Queues()) {
   const node = Object.assign(await startNode(t), { queues, subscriptions: new Map(), takesCarried: true });
   if (mode === "http") node.upgrade = REFUSE;
-  if (mode === "link") node.operations = [...node.operations, "POST /receive"];
   node.answer = (request, response) =>
     new Promise((done) => {
       if (request.path === "/role") return done({ master_epoch: node.epoch });
-      if (request.path !== "/receive") return response.on("close", queues.call(request, done) ?? String);
-      if (mode === "0.9") return done(problem(404, "not found"));
+      if (request.path !== "/receive") return done(queues.settle(request));
       const results = [];
       const end = () => (subscription.close(), done({ results }));
       const subscription = new Subscription(queues, (it) => results.push(it) && queueMicrotask(end));
@@ -116,9 +107,9 @@ export async function startQueueNode(t, mode = "link", queues = new Queues()) {
     });
   node.serve = (asked, link) => {
     const { type, id, path, body } = asked;
-    if (!link.calls) link.on("close", () => link.calls.forEach((it) => it.close?.())).calls = new Map();
+    if (!link.calls) link.on("close", () => link.calls.forEach((it) => it.close())).calls = new Map();
     const call = link.calls.get(id);
-    if (type === CANCEL || type === END_OF_WAIT) call?.close?.();
+    if (type === CANCEL || type === END_OF_WAIT) call?.close();
     if (type === END_OF_WAIT) link.send(reply(id, { results: [] }));
     if (type === NOTE) Object.keys(body).length ? call.take(body) : link.send(note(id, {}));
     if (type !== ASK) return;
@@ -130,7 +121,7 @@ export async function startQueueNode(t, mode = "link", queues = new Queues()) {
       node.subscriptions.set(body.subscription, subscription);
       return subscription.take(body);
     }
-    link.calls.set(id, { close: queues.call(asked, (answer) => link.send(reply(id, pushAll(link, id, answer)))) });
+    link.send(reply(id, queues.settle(asked)));
     if (body.credit && node.takesCarried)
       node.subscriptions.get(body.credit.subscription)?.take({ credit: [body.credit] });
   };

@@ -1,4 +1,4 @@
-// A stand-in for a 0.9 node without links, whose answers a test chooses. ClientCasesIT has the cases with a real cluster.
+// A stand-in for a node without links, whose answers a test chooses. ClientCasesIT has the cases with a real cluster.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import http from "node:http";
@@ -36,24 +36,37 @@ export async function eventually(condition) {
   for (const end = Date.now() + 20_000; !condition(); await sleep(10)) assert.ok(Date.now() < end);
 }
 
+/** Takes the response to each grant from the answers for its queue's consume call. A pool has only one queue here. */
+async function receive(ask, { credit }) {
+  const answers = await Promise.all(credit.map((it) => ask(`/queue/consume/${it.queues[0].queue}`, it)));
+  const results = credit.map(({ pool, number, queues: [{ queue }] }, place) => {
+    const body = answers[place];
+    return { pool, number, responses: [{ queue, status: body.status ?? 200, body }] };
+  });
+  return answers.includes(HANG_UP) ? HANG_UP : { results };
+}
+
 /** Starts a node and its client. For each path there are answers, of which the last one is repeated. */
 export async function standIn(test, answers, { tls, host = "127.0.0.1", ...options } = {}) {
   const requests = [];
   /** The nacks by poll_id. They are not among the requests, since any stop can cut off a poll and cause one. */
   const withdrawals = [];
   const warnings = [];
-  const server = (tls ? https : http).createServer(tls ?? {}, async (request, response) => {
-    const path = request.url.split("?")[0];
-    const json = await text(request).catch(() => undefined);
-    if (json === undefined) return; // the client has cut the request off
-    if (["/link", "/receive"].includes(path)) return response.writeHead(404).end('{"title":"not found"}');
-    const body = JSON.parse(json || "{}");
+  const answerTo = (request, url, body) => {
+    const path = url.split("?")[0];
     const isWithdrawal = path === NACK && "poll_id" in body;
     if (isWithdrawal) withdrawals.push(body);
-    else requests.push({ path, url: request.url, body, token: request.headers.authorization, from: request.socket });
+    else requests.push({ path, url, body, token: request.headers.authorization, from: request.socket });
     const list = answers[path] ?? [{ success: true }];
     const next = list.length > 1 && !isWithdrawal ? list.shift() : list.at(-1);
-    const answer = await (typeof next === "function" ? next(body) : next);
+    return typeof next === "function" ? next(body) : next;
+  };
+  const server = (tls ? https : http).createServer(tls ?? {}, async (request, response) => {
+    const json = await text(request).catch(() => undefined);
+    if (json === undefined) return; // the client has cut the request off
+    if (request.url === "/link") return response.writeHead(404).end('{"title":"not found"}');
+    const [ask, body] = [answerTo.bind(null, request), JSON.parse(json || "{}")];
+    const answer = await (request.url === "/receive" ? receive(ask, body) : ask(request.url, body));
     if (answer === HANG_UP) request.socket.destroy();
     else if (typeof answer === "string") response.writeHead(502).end(answer);
     else response.writeHead(answer.status ?? 200).end(JSON.stringify(answer));

@@ -186,23 +186,70 @@ test("a 503 in a result moves all workers to another node", async (t) => {
   await eventually(() => second.queues.acked.length === 2);
 });
 
-test("a refused subscription is replaced by polls, and tried again later", async (t) => {
+/** Lets the node refuse each call of /receive, until the test deletes the `answer` of what this returns. */
+function refuse(node, answer) {
+  const [refusal, usual] = [{ answer, count: 0 }, { ...node }];
+  const isRefused = ({ path }) => path === "/receive" && refusal.answer && ++refusal.count;
+  node.answer = (asked, response) => (isRefused(asked) ? refusal.answer : usual.answer(asked, response));
+  node.serve = (asked, link) =>
+    isRefused(asked) ? link.send(reply(asked.id, refusal.answer)) : usual.serve(asked, link);
+  return refusal;
+}
+
+for (const [mode, answer, text] of [
+  ["http", 404, "status 404, but not from Selaras; workers need this route"],
+  ["http", 405, "status 405, but not from Selaras; workers need this route"],
+  ["http", 403, "status 403, but not from Selaras$"],
+  ["http", problem(404, "not found"), "404 not found: words about not found; workers need this route"],
+  ["http", problem(400, "bad request"), "400 bad request: words about bad request$"],
+  ["link", problem(400, "bad request"), "400 bad request: words about bad request$"],
+  ["link", { status: 0 }, "the node has declined it$"],
+]) {
+  test(`a refused route is logged once, and tried again: ${mode}, ${text}`, async (t) => {
+    const { node, queues, client } = await start(t, mode);
+    const refusal = refuse(node, answer);
+    queues.add("q", 1);
+    client.worker("q", String);
+    await eventually(() => refusal.count > 3);
+    assert.deepEqual([queues.acked, node.requests.filter((it) => it.path === NACK)], [[], []]);
+    delete refusal.answer;
+    await eventually(() => queues.acked.length);
+    assert.equal(client.warnings.length, 1);
+    assert.match(client.warnings[0], new RegExp(`POST /receive has failed at ${node.address}: ${text}`));
+  });
+}
+
+for (const [mode, status] of MODES.flatMap((mode) => [401, 403].map((status) => [mode, status]))) {
+  test(`a refused token stops a new worker, and is logged by a running one: ${mode}, ${status}`, async (t) => {
+    const { node, queues, client } = await start(t, mode, { token: "t" });
+    queues.add("q", 1);
+    const running = client.worker("q", String);
+    await eventually(() => queues.acked.length);
+    refuse(node, problem(status, "revoked"));
+    node.sockets.forEach((it) => it.destroy());
+    await eventually(() => new RegExp(`"q" cannot consume.*${status} revoked: words about`).test(client.warnings));
+    const late = client.worker("late", String);
+    await eventually(() => !late.running);
+    assert.deepEqual([late.failure.status, running.running], [status, true]);
+  });
+}
+
+test("a refusal that ends an open subscription stops no worker", async (t) => {
+  const { node, client } = await start(t);
+  const worker = client.worker("q", String);
+  await eventually(() => node.frames.some((it) => it.type === NOTE));
+  [...node.links.clients][0].send(reply(asks(node, "/receive")[0].id, problem(403, "no right to another queue")));
+  await eventually(() => node.subscriptions.size === 2);
+  assert.deepEqual([worker.running, asks(node, NACK).length], [true, 1]);
+});
+
+test("a link is replaced if the token that a gateway has given it expires", async (t) => {
   const { node, queues, client } = await start(t);
-  const usual = node.serve;
-  node.serve = (asked, link) => {
-    node.serve = usual;
-    link.send(reply(asked.id, problem(400, "bad request")));
-  };
+  const refusal = refuse(node, problem(401, "unauthorized"));
+  node.upgrade = (accept) => (refusal.count && delete refusal.answer, accept());
   queues.add("q", 1);
   client.worker("q", String);
   await eventually(() => queues.acked.length);
-  assert.equal(node.subscriptions.size, 0);
-  block(20_000);
-  await sleep(100);
-  block(20_000);
-  await sleep(100);
-  block(20_000);
-  await eventually(() => node.subscriptions.size);
 });
 
 test("only an early refusal stops a worker", async (t) => {

@@ -31,6 +31,8 @@ export class Dispatcher {
   readonly acks = new UnwrittenAcks();
   /** False for the pool of a plain worker. */
   isShared = false;
+  /** Whether a node has accepted the token for any of its queues. */
+  hasBeenServed = false;
   private readonly members = new Map<Source, Member>();
   private consumers: readonly Source[] = [];
   private busySlots = 0;
@@ -140,6 +142,7 @@ export class Dispatcher {
   private handOut(grant: Grant, members: Map<Source, Member>, answers: Answer[]): boolean {
     this.open = undefined;
     if (grant.heldMs >= ACCEPTED_MS) members.forEach((it) => it.accepted());
+    this.hasBeenServed ||= answers.length ? answers.some((it) => "polled" in it) : !grant.isEnding;
     const count = answers.reduce((sum, it) => sum + ("polled" in it ? deliveriesOf(it.polled).length : 0), 0);
     this.hasBacklog = count >= BULK_MESSAGES;
     for (const answer of answers) {

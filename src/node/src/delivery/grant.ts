@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { performance } from "node:perf_hooks";
 import type { NoResponse } from "../network/connection";
-import { type Problem, UnavailableError } from "../errors";
+import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "../errors";
 import type { Delivery } from "../messages/messages";
 import type { Endpoint } from "../transport/node";
 import { now } from "../support/time";
@@ -10,6 +10,7 @@ import { now } from "../support/time";
 export const RECEIVE = { method: "POST", path: "/receive" } as const;
 /** The clock of a node may run a little faster than this one. */
 const CLOCK_MARGIN = 0.999;
+const ROUTE_ADVICE = "; workers need this route, so a gateway must forward it";
 
 /** The body of a successful response to a consume call. */
 export interface Consumed extends Partial<Delivery> {
@@ -30,12 +31,8 @@ export interface Polled extends Consumed {
 /** The consumer of one queue in a pool. */
 export interface Source {
   readonly queue: string;
-  readonly priority: number;
-  readonly weight: number;
   /** How a grant names it. */
   readonly entry: object;
-  /** Asks one node for messages, without a subscription. */
-  poll(id: string, max: number, waits: boolean, signal: AbortSignal): Promise<Polled>;
   /** Notes a grant that may have leased messages which never arrived. */
   noteLost(pollId: string): void;
 }
@@ -77,8 +74,6 @@ export interface Route {
   isBest(): boolean;
   /** Reports a silent or broken node, or else its response. */
   failed(response?: { status: number; title?: string }): void;
-  /** Reports that the node has refused the whole call, so that each queue has to be polled. */
-  refused(status: number): void;
   /** Reports that the channel takes no more grants. */
   closed(): void;
 }
@@ -95,7 +90,7 @@ export function deliveriesOf(answer: Consumed): Delivery[] {
 }
 
 /** Measures when a request for messages was sent, and for how long the event loop has been busy since. */
-export class Sending {
+class Sending {
   readonly time = now();
   private readonly load = performance.eventLoopUtilization();
 
@@ -161,4 +156,16 @@ export class Grant {
 export function receiveFailure(node: Endpoint, why: string, mayHaveLeased: boolean, cause?: NoResponse) {
   const error = new UnavailableError(`POST /receive has failed at ${node.address}: ${why}`, undefined, mayHaveLeased);
   return cause?.isUntrusted ? Object.assign(error, { cause }) : error;
+}
+
+/**
+ * Returns the error for a call that was refused as a whole. A refusal can stop a new worker, so the workers get it as
+ * their own only if it concerns the token, and not the route or one of the other grants.
+ *
+ * @param why the problem of a node, or a description of any other response
+ */
+export function refusalOf(node: Endpoint, status: number, why: Problem | string, mayHaveLeased: boolean): SelarasError {
+  if (typeof why === "object" && (status === 401 || status === 403)) return errorOf(why, mayHaveLeased);
+  const advice = status === 404 || status === 405 ? ROUTE_ADVICE : "";
+  return receiveFailure(node, (typeof why === "object" ? describe(why) : why) + advice, mayHaveLeased);
 }

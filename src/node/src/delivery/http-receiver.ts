@@ -1,8 +1,16 @@
 import { NoResponse } from "../network/connection";
-import { describe } from "../errors";
+import type { Problem } from "../errors";
 import { patienceOf } from "../network/exchange";
-import { type Channel, type Grant, type Offer, RECEIVE, receiveFailure, type Result, type Route } from "./grant";
-import { meaningOf } from "../transport/step";
+import {
+  type Channel,
+  type Grant,
+  type Offer,
+  RECEIVE,
+  receiveFailure,
+  refusalOf,
+  type Result,
+  type Route,
+} from "./grant";
 import { now } from "../support/time";
 import { setImmediate } from "../support/timers";
 
@@ -66,45 +74,43 @@ export class HttpReceiver implements Channel {
   }
 
   private async call(offers: Offer[], waitMs: number): Promise<void> {
-    const { node, token } = this.route;
     const unwanted = new AbortController();
     for (const { grant } of offers) {
       grant.onEnd = () => offers.every((it) => it.grant.closing.aborted) && unwanted.abort();
     }
     try {
       const body = JSON.stringify({ credit: offers.map((it) => it.grant.send(waitMs, true)) });
-      const results = await this.resultsOf(
-        node.ask({ ...RECEIVE, body, token, waitMs }, patienceOf(waitMs + PATIENCE_MS), unwanted.signal),
-      );
+      const results = await this.ask(body, waitMs, unwanted.signal);
       const byPool = new Map(results.map((it) => [it.pool, it]));
       // Each pool gets its own turn, so that its acknowledgements leave before another handler can block the loop.
       for (const { grant, resolve } of offers) setImmediate(resolve, byPool.get(grant.pool));
     } catch (failure) {
-      const cause = failure instanceof NoResponse ? failure : undefined;
-      const error = receiveFailure(node, (failure as Error).message, cause?.wasSent ?? true, cause);
-      for (const { reject } of offers) reject(error);
+      for (const { reject } of offers) reject(failure);
     }
   }
 
-  private async resultsOf(asked: ReturnType<Route["node"]["ask"]>): Promise<Result[]> {
+  private async ask(credit: string, waitMs: number, signal: AbortSignal): Promise<Result[]> {
     const { route } = this;
-    const { status, body } = await asked.catch((failure: unknown) => {
-      // A gateway that knows only the routes of 0.9 answers with a page of its own.
-      if (failure instanceof NoResponse && failure.status && failure.status >= 400 && failure.status < 500) {
-        return { status: 404, body: undefined };
-      }
-      if (failure instanceof NoResponse) route.failed();
-      throw failure;
-    });
-    if (body && (status === 429 || meaningOf(status) !== "decided")) {
+    const { node, token } = route;
+    const refusal = (status: number, why: Problem | string) =>
+      refusalOf(node, status, why, status < 400 || status >= 500);
+    const { status, body } = await node
+      .ask({ ...RECEIVE, body: credit, token, waitMs }, patienceOf(waitMs + PATIENCE_MS), signal)
+      .catch((failure: Error) => {
+        if (!(failure instanceof NoResponse)) throw receiveFailure(node, failure.message, true);
+        route.failed();
+        if (failure.status) throw refusal(failure.status, failure.message);
+        throw receiveFailure(node, failure.message, failure.wasSent, failure);
+      });
+    if (status >= 300) {
       route.failed({ status, title: body.title });
-      throw new NoResponse(describe(body), status >= 500);
+      throw refusal(status, body);
     }
-    const results = body?.results as Result[] | undefined;
-    if (!Array.isArray(results)) route.refused(status);
-    for (const it of results?.flatMap((result) => result.responses) ?? []) {
+    if (!Array.isArray(body.results)) throw refusal(status, "the response has no results");
+    const results = body.results as Result[];
+    for (const it of results.flatMap((result) => result.responses)) {
       if (it.status >= 300) route.failed({ status: it.status, title: it.body.title });
     }
-    return results ?? [];
+    return results;
   }
 }

@@ -5,20 +5,14 @@ import { patienceOf } from "../network/exchange";
 import { type Answer, type Channel, type Grant, RECEIVE, receiveFailure, type Result, type Route } from "./grant";
 import { HttpReceiver } from "./http-receiver";
 import type { Link } from "../network/link";
-import { DECLINED, type Endpoint } from "../transport/node";
-import { Polls } from "./polls";
+import type { Endpoint } from "../transport/node";
 import { Subscription } from "./subscription";
 import { now } from "../support/time";
 import type { Transport } from "../transport/transport";
 
-/** For how long queues are polled after a node has refused to subscribe, and after a refusal that soon passes. */
-const POLLING_MS = 60_000;
-const BRIEF_POLLING_MS = 5000;
-
 /** The channels of one client. All pools share one, unless a token function gives them different tokens. */
 export class Channels {
   private readonly open = new Map<string, Channel>();
-  private pollsUntil = -Infinity;
   private pools = 0;
 
   constructor(private readonly transport: Transport) {}
@@ -27,9 +21,8 @@ export class Channels {
     return ++this.pools;
   }
 
-  /** Returns the channel to the best node, or nothing if the queues have to be polled. */
-  async best(signal: AbortSignal): Promise<Channel | undefined> {
-    if (now() < this.pollsUntil) return undefined;
+  /** Returns the channel to the best node. */
+  async best(signal: AbortSignal): Promise<Channel> {
     const { transport } = this;
     const { router } = transport;
     let node: Endpoint | undefined;
@@ -37,7 +30,7 @@ export class Channels {
       const token = await transport.awaitToken(transport.timeoutMs, signal);
       node = router.forMessages();
       const link = await node.link?.(token, patienceOf(ATTEMPT_MS), signal);
-      return link && !link.serves({ ...RECEIVE, token }) ? undefined : this.channelTo(node, link, token);
+      return this.channelTo(node, link?.serves({ ...RECEIVE, token }) ? link : undefined, token);
     } catch (failure) {
       if (!(failure instanceof NoResponse)) throw failure;
       if (node) router.blame(node);
@@ -59,8 +52,6 @@ export class Channels {
         return router.forMessages() === node;
       },
       failed: (response) => (response ? router.refused(node, response.status, response.title) : router.blame(node)),
-      refused: (status) =>
-        (this.pollsUntil = now() + ([DECLINED, 401].includes(status) ? BRIEF_POLLING_MS : POLLING_MS)),
       closed: () => this.open.get(key) === channel && this.open.delete(key),
     };
     const channel = link ? new Subscription(link, route) : new HttpReceiver(route);
@@ -73,7 +64,6 @@ export class Channels {
 export class Receiver {
   readonly pool: number;
   readonly closing = new AbortController();
-  private readonly polls = new Polls();
   private channel?: Channel;
 
   constructor(private readonly channels: Channels) {
@@ -87,7 +77,6 @@ export class Receiver {
         const channel = await this.channels.best(grant.closing);
         if (grant.isEnding) break;
         if (channel !== this.channel) this.leave();
-        if (!channel) return grant.limits.size ? await this.polls.spend(grant) : [];
         if (channel.isClosed) continue;
         this.channel = channel;
         const result = await channel

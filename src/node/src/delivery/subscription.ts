@@ -1,12 +1,20 @@
 import { randomUUID } from "node:crypto";
-import { describe } from "../errors";
-import { type Channel, type Grant, type Offer, RECEIVE, receiveFailure, type Result, type Route } from "./grant";
+import { describe, type SelarasError } from "../errors";
+import {
+  type Channel,
+  type Grant,
+  type Offer,
+  RECEIVE,
+  receiveFailure,
+  refusalOf,
+  type Result,
+  type Route,
+} from "./grant";
 import { parse } from "../support/json";
 import type { Dialogue, Link } from "../network/link";
 import { addMessages, type Push } from "../network/pushes";
 import { DECLINED, responseOf } from "../transport/node";
 import type { RawResponse } from "../network/response";
-import { meaningOf } from "../transport/step";
 import { after, now } from "../support/time";
 import { clearInterval, clearTimeout, setImmediate, setInterval } from "../support/timers";
 
@@ -42,6 +50,7 @@ export class Subscription implements Channel {
   private readonly began = now();
   private dialogue?: Dialogue;
   private isPlanned = false;
+  private hasHeard = false;
   private ending?: NodeJS.Timeout;
   /** When the first beat was sent, of those since the node was last heard. */
   private unansweredSince = Infinity;
@@ -141,6 +150,7 @@ export class Subscription implements Channel {
 
   private noted(json: string, pushes: Push[]): void {
     this.unansweredSince = Infinity;
+    this.hasHeard = true;
     const { results = [] } = parse(json) as { results?: Result[] };
     const responses = results.flatMap((it) => it.responses);
     if (responses.reduce((sum, { pushed = 0 }) => sum + pushed, 0) !== pushes.length) {
@@ -150,21 +160,17 @@ export class Subscription implements Channel {
       const own = pushes.splice(0, pushed);
       if (status < 300) addMessages(body, own);
     }
-    this.deliver(results);
+    for (const result of results) {
+      const offer = this.open.get(result.pool);
+      // Each pool gets its own turn, so that its acknowledgements leave before another handler can block the loop.
+      if (offer?.grant.number === result.number) setImmediate(this.take(offer).resolve, result);
+    }
     for (const { status, body } of responses) {
       if (status < 300) continue;
       this.route.failed({ status, title: body.title });
       if (status === 503) this.link.noteUnavailable();
       // A new subscription may have a newer token.
       if (status === 401 || !this.route.isBest() || this.link.isRetired) this.leave();
-    }
-  }
-
-  private deliver(results: Result[]): void {
-    for (const result of results) {
-      const offer = this.open.get(result.pool);
-      // Each pool gets its own turn, so that its acknowledgements leave before another handler can block the loop.
-      if (offer?.grant.number === result.number) setImmediate(this.take(offer).resolve, result);
     }
   }
 
@@ -185,28 +191,34 @@ export class Subscription implements Channel {
   }
 
   private replied(reply: RawResponse): void {
-    const { status, body } = reply.status === DECLINED ? { status: DECLINED, body: undefined } : responseOf(reply);
+    const { node, token } = this.route;
+    if (reply.status === DECLINED) return this.finish(receiveFailure(node, "the node has declined it", false));
+    const { status, body } = responseOf(reply);
     if (status === 200) {
-      this.deliver((body?.results as Result[] | undefined) ?? []);
       // Repeating the grants without a pause could become a tight loop.
-      if (!this.isClosed && now() - this.began < BEAT_MS) return this.broke("the node has ended the subscription");
-    } else if (status === 429 || meaningOf(status) !== "decided") this.route.failed({ status, title: body?.title });
-    else this.route.refused(status);
-    this.finish(status === 200 ? undefined : body ? describe(body) : "the node has declined it");
+      const isEarly = !this.isClosed && now() - this.began < BEAT_MS;
+      return isEarly ? this.broke("the node has ended the subscription") : this.finish();
+    }
+    this.route.failed({ status, title: body.title });
+    // A gateway has added the token to the handshake, and will add a newer one to the next.
+    const isExpired = status === 401 && !token;
+    if (isExpired) this.link.retire();
+    // A later refusal may be about any of the queues, or about a token that has been replaced since.
+    this.finish(refusalOf(node, status, this.hasHeard || isExpired ? describe(body) : body, true));
   }
 
   private broke(why: string): void {
     this.route.failed();
-    this.finish(why);
+    this.finish(receiveFailure(this.route.node, why, true));
   }
 
-  /** @param why is given if the open grants may have leased messages */
-  private finish(why: string | undefined): void {
+  /** Without a failure, the open grants have leased nothing, and are repeated at once. */
+  private finish(failure?: SelarasError): void {
     this.stop();
     clearTimeout(this.ending);
     for (const offer of this.open.values()) {
-      if (why === undefined) this.take(offer).resolve(undefined);
-      else this.take(offer).reject(receiveFailure(this.route.node, why, true));
+      if (failure) this.take(offer).reject(failure);
+      else this.take(offer).resolve(undefined);
     }
   }
 

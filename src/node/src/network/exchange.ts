@@ -12,8 +12,6 @@ export interface Request {
   /** Whether no call waits for it, so that it must not keep the process alive. */
   readonly isBackground?: boolean;
   readonly onWritten?: () => void;
-  /** Whether it is the consume call of a worker, which takes its messages as pushes too. */
-  readonly isPoll?: boolean;
 }
 
 /** A request that is on its way. */

@@ -54,7 +54,7 @@ function frameOf(type: number, id: number, fields: string[], tailBytes = 0): Buf
 
 /**
  * Decodes the frames from a node. It reassembles those that arrive in parts, and keeps the pushes of a call for its
- * next note or reply. Throws if a frame is malformed.
+ * next note. Throws if a frame is malformed.
  */
 export class FrameReader {
   private readonly parts = new Map<number, Buffer[]>();
@@ -127,5 +127,5 @@ function decode(type: number | undefined, id: number, { number, text, list }: Fi
   if (type === NOTE) return { id, note: text(), pushes };
   if (type === WELCOME) return { operations: list(text) };
   if (type !== REPLY) throw new Error(`a link frame has the unexpected type ${type}`);
-  return { id, status: number(), retryAfterSeconds: Number(text()) || 0, isLeaving: !!number(), text: text(), pushes };
+  return { id, status: number(), retryAfterSeconds: Number(text()) || 0, isLeaving: !!number(), text: text() };
 }

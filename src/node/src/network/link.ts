@@ -30,7 +30,6 @@ const TOO_BIG = 1009;
 const NORMAL_CLOSURE = Buffer.of(0x03, 0xe8);
 
 interface OpenCall {
-  readonly isPoll?: boolean;
   readonly onNote?: (json: string, pushes: Push[]) => void;
   readonly resolve: (reply: Reply) => void;
   readonly reject: (failure: NoResponse) => void;
@@ -61,9 +60,6 @@ export class Link {
   private readonly calls = new Map<number, OpenCall>();
   private readonly frames = new FrameReader();
   private readonly messages = new MessageReader((opcode, payload) => this.received(opcode, payload));
-  /** Polls wait until the end of this turn of the event loop, so that they can follow an acknowledgement. */
-  private heldPolls: Buffer[] = [];
-  private hasDeliveredFromChunk = false;
   private state: "opening" | "open" | "retired" | "closed" = "opening";
   private lastUsed = now();
   private lastHeard = now();
@@ -116,23 +112,22 @@ export class Link {
   takes(request: Request): boolean {
     const hasCapacity = this.calls.size < (request.waitMs ? MAX_WAITS : MAX_CALLS);
     const endsByItself = request.path !== "/receive";
-    const isExact = request.isPoll || !request.path.startsWith("/queue/consume/"); // pushes lack property labels
+    const isExact = !request.path.startsWith("/queue/consume/"); // pushes lack property labels
     const limit = this.gateway.requestMaxBytes;
     const fits = isSmall(request) && (limit === Infinity || Buffer.byteLength(request.body ?? "") <= limit);
     return this.state === "open" && hasCapacity && endsByItself && isExact && fits && this.serves(request);
   }
 
-  exchange({ method, path, token, body = "", isPoll, onWritten }: Request, onNote?: OpenCall["onNote"]): Dialogue {
+  exchange({ method, path, token, body = "", onWritten }: Request, onNote?: OpenCall["onNote"]): Dialogue {
     const id = (this.lastId = (this.lastId % 0x7fffffff) + 1);
     const ask = askFrame(id, method.toUpperCase(), path, token ? `Bearer ${token}` : "", body);
     const message = encodeMessage(BINARY, ask);
-    const response = new Promise<Reply>((resolve, reject) => this.calls.set(id, { isPoll, onNote, resolve, reject }));
+    const response = new Promise<Reply>((resolve, reject) => this.calls.set(id, { onNote, resolve, reject }));
     this.lastUsed = now();
     this.asked ??= this.lastUsed;
     this.planWatch();
-    if (!isPoll) this.write([message], onWritten);
-    else if (this.heldPolls.push(message) === 1) setImmediate(() => this.write([]));
-    const send = (frame: Buffer) => void (this.calls.has(id) && this.write([encodeMessage(BINARY, frame)]));
+    this.write(message, onWritten);
+    const send = (frame: Buffer) => void (this.calls.has(id) && this.write(encodeMessage(BINARY, frame)));
     return {
       response,
       fail: (why) => this.cancel(id, why),
@@ -176,24 +171,20 @@ export class Link {
     if (now() >= this.due) {
       if (this.pinged !== undefined) return this.fail(SILENT);
       this.pinged = now();
-      this.write([encodeMessage(PING, Buffer.alloc(0))]);
+      this.write(encodeMessage(PING, Buffer.alloc(0)));
     }
     this.planWatch();
   }
 
-  /** Writes these messages, followed by the held polls. */
-  private write(messages: Buffer[], onWritten?: () => void): void {
-    const all = messages.concat(this.heldPolls);
-    this.heldPolls = [];
-    if (!all.length || this.state === "closed") return;
-    this.socket.write(all[1] ? Buffer.concat(all) : all[0]!, onWritten && ((failure) => failure || onWritten()));
+  private write(message: Buffer, onWritten?: () => void): void {
+    if (this.state !== "closed") this.socket.write(message, onWritten && ((failure) => failure || onWritten()));
   }
 
   private cancel(id: number, why: string): void {
     const call = this.calls.get(id);
     if (!call) return;
     this.calls.delete(id);
-    this.write([...this.heldPolls.splice(0), encodeMessage(BINARY, cancelFrame(id))]);
+    this.write(encodeMessage(BINARY, cancelFrame(id)));
     call.reject(new NoResponse(why, true));
     if (this.state === "retired") this.retire();
   }
@@ -204,7 +195,6 @@ export class Link {
       if (this.state === "open" && this.isStale) this.retire();
       this.lastHeard = now();
       this.asked = this.pinged = undefined;
-      this.hasDeliveredFromChunk = false;
       this.messages.add(data);
       if (this.state !== "opening") this.planWatch();
     } catch (failure) {
@@ -215,7 +205,7 @@ export class Link {
 
   private received(opcode: number, payload: Buffer): void {
     if (opcode === CLOSE) this.closedBy(payload.length < 2 ? undefined : payload.readUInt16BE());
-    if (opcode === PING && !this.socket.writableNeedDrain) this.write([encodeMessage(PONG, payload)]);
+    if (opcode === PING && !this.socket.writableNeedDrain) this.write(encodeMessage(PONG, payload));
     const frame = opcode === BINARY ? this.frames.read(payload) : undefined;
     if (!frame) return;
     if ("operations" in frame) return this.opened(frame.operations);
@@ -239,12 +229,8 @@ export class Link {
   }
 
   private replied(reply: Reply): void {
-    const call = this.calls.get(reply.id);
+    this.calls.get(reply.id)?.resolve(reply);
     this.calls.delete(reply.id);
-    // Each worker gets its own turn, so that its acknowledgements leave before another handler can block the loop.
-    if (call?.isPoll && this.hasDeliveredFromChunk) setImmediate(call.resolve, reply);
-    else call?.resolve(reply);
-    this.hasDeliveredFromChunk ||= call?.isPoll === true;
     if (reply.status === 503) this.noteUnavailable();
     if (reply.isLeaving || this.state === "retired") this.retire();
   }

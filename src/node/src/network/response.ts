@@ -1,5 +1,3 @@
-import type { Push } from "./pushes";
-
 const HEAD_MAX_BYTES = 64 << 10;
 const BODY_MAX_BYTES = 256 << 20;
 /** What a chunk takes in memory besides its bytes. */
@@ -12,8 +10,6 @@ export interface RawResponse {
   readonly status: number;
   readonly text: string;
   readonly retryAfterSeconds: number;
-  /** The messages that a link has carried before the text. */
-  readonly pushes?: readonly Push[];
 }
 
 /** Reads one response of HTTP/1.1, as its parts arrive. Throws if they are none. */

@@ -6,7 +6,6 @@ import { type Patience, patienceOf, type Request, type Stage } from "../network/
 import { parse } from "../support/json";
 import { isSmall, type Link } from "../network/link";
 import { LinkOpener } from "../network/link-opener";
-import { addMessages } from "../network/pushes";
 import type { RawResponse } from "../network/response";
 import { after, now, onAbort } from "../support/time";
 import { clearInterval, clearTimeout, setImmediate, setInterval } from "../support/timers";
@@ -173,7 +172,7 @@ export class Node {
 }
 
 /** Throws NoResponse unless the node itself has answered. */
-export function responseOf({ status, text, retryAfterSeconds, pushes = [] }: RawResponse): Response {
+export function responseOf({ status, text, retryAfterSeconds }: RawResponse): Response {
   let body: unknown;
   try {
     body = parse(text);
@@ -183,7 +182,6 @@ export function responseOf({ status, text, retryAfterSeconds, pushes = [] }: Raw
   if (typeof body !== "object" || body === null || (status >= 300 && !("title" in body))) {
     throw Object.assign(new NoResponse(`status ${status}, but not from Selaras`, true), { status });
   }
-  if (status < 300) addMessages(body, pushes);
   return { status, body: body as Problem, retryAfterMs: 1000 * retryAfterSeconds };
 }
 

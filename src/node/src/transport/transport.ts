@@ -46,7 +46,6 @@ export interface Call {
   readonly onWritten?: () => void;
   readonly signal?: AbortSignal;
   readonly series?: Series;
-  readonly isPoll?: boolean;
   /** Other cache calls stay with the usual node, which has the copies. */
   readonly isStrictWrite?: boolean;
 }
@@ -162,7 +161,7 @@ export class Transport {
         end = now() + Math.max(timeoutMs, ATTEMPT_MS);
       return end;
     };
-    const { waitMs = 0, isUrgent, isPoll, onWritten, signal } = call;
+    const { waitMs = 0, isUrgent, onWritten, signal } = call;
     const policy = policyOf(call);
     const course = new Course(router, {
       policy,
@@ -189,7 +188,7 @@ export class Transport {
           hasToken = true;
           // Spreading objects is slow in Node.js 20, so the paths of frequent calls avoid it.
           const { method, path, body } = request;
-          const asked = node.ask({ method, path, body, token, waitMs, isUrgent, isPoll, onWritten }, course, signal);
+          const asked = node.ask({ method, path, body, token, waitMs, isUrgent, onWritten }, course, signal);
           if (isForMaster) router.preferred.refreshIfDue(token);
           return asked;
         })

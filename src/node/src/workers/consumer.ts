@@ -3,7 +3,7 @@ import { setMaxListeners } from "node:events";
 import type { Dispatcher } from "../delivery/dispatcher";
 import { CancelRequestedError, isRefusal, SelarasError, UnavailableError } from "../errors";
 import { type Nack, stackTraceOf } from "./failures";
-import { type Consumed, type Polled, Sending, type Source } from "../delivery/grant";
+import type { Source } from "../delivery/grant";
 import { Taken } from "./handling";
 import { stringify, withMembers } from "../support/json";
 import { Lease } from "../locks/lease";
@@ -13,9 +13,8 @@ import { type Outcome, SHARED_MAX_BYTES, SharedCalls } from "../transport/shared
 import { backoff, now, sleep } from "../support/time";
 import { Timetable } from "../support/timetable";
 import type { Call, Transport } from "../transport/transport";
-import { query, segment } from "../values";
+import { segment } from "../values";
 
-const POLL_MS = 5000;
 const SHORT_CALL_MS = 2000;
 /** So often the lease of a job is extended, which reports its progress and tells of a cancellation. */
 const JOB_BEAT_MS = 1000;
@@ -45,11 +44,8 @@ interface Extension {
 /** The calls of one consumer of a queue. */
 export class Consumer implements Source {
   readonly queue: string;
-  readonly priority: number;
-  readonly weight: number;
   readonly entry: object;
   private readonly leaseMs: number;
-  private readonly selector?: string;
   private readonly segment: string;
   private readonly name: string;
   private readonly abandoning = new AbortController();
@@ -69,8 +65,8 @@ export class Consumer implements Source {
     private readonly worker: string,
     { queue, leaseMs, selector, priority, weight }: Terms,
   ) {
-    [this.queue, this.leaseMs, this.selector] = [queue, leaseMs, selector];
-    [this.priority, this.weight] = [priority ?? 0, weight ?? 1];
+    this.queue = queue;
+    this.leaseMs = leaseMs;
     this.segment = segment(queue);
     this.name = `${worker}#${randomUUID()}`;
     this.entry = { queue, priority, weight, visibility_ms: leaseMs, selector, consumer: this.name };
@@ -103,15 +99,6 @@ export class Consumer implements Source {
 
   abandon(): void {
     this.abandoning.abort();
-  }
-
-  async poll(id: string, max: number, waits: boolean, signal: AbortSignal): Promise<Polled> {
-    const waitMs = waits ? Math.ceil(Math.min(POLL_MS, this.leaseMs / 3)) : 0;
-    const parameters = query({ max, wait_ms: waitMs, visibility_ms: this.leaseMs, poll_id: id, consumer: this.name });
-    const call = this.call("consume", { selector: this.selector }, POLL_MS, signal);
-    const sending = new Sending();
-    const poll = Object.assign(call, { path: `${call.path}?${parameters}`, waitMs, once: true, isPoll: true });
-    return sending.stamp(await this.transport.send<Consumed>(poll));
   }
 
   noteLost(pollId: string): void {

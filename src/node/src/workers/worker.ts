@@ -248,7 +248,8 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
   /** Stops the worker if it has never been accepted, and the failure shows a mistake that will not pass. */
   private givesUp(failure: unknown): boolean {
     if (isUntrusted(failure)) this.untrusted = failure;
-    const statuses = this.work.isPooled ? [400, 401] : [400, 401, 403, 404];
+    const statuses = this.work.isPooled ? [400] : [400, 403, 404];
+    if (!this.consumer.dispatcher.hasBeenServed) statuses.push(401);
     const isMistake = isRefusal(failure, ...statuses) || failure instanceof TypeError;
     const hasTriedAll = this.failures + 1 >= this.consumer.transport.router.nodes.length;
     if (this.isAccepted || !(isMistake || (this.untrusted && hasTriedAll))) return false;
