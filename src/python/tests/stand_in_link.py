@@ -199,8 +199,8 @@ class Link:
         with suppress(OSError):
             socket.socket.shutdown(self._handler.connection, socket.SHUT_RDWR)
 
-    def reply(self, call_id, status, text, pushes=()):
-        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text), pushes)
+    def reply(self, call_id, status, text):
+        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text))
 
     def send(self, kind, call_id, fields, pushes=()):
         """Nothing overtakes the frame once the client has one of its pushes."""
@@ -273,5 +273,4 @@ class Link:
         answer = ask(method, path, body)
         if answer is HANG_UP:
             return self.hang_up()
-        (status, text), pushes = answer, []
-        self.reply(call_id, status, take_pushes(text, pushes) if path.startswith("/queue/consume/") else text, pushes)
+        self.reply(call_id, *answer)
