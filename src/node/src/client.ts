@@ -256,7 +256,7 @@ export class Selaras {
     await this.call("PUT", `/queue/${segment(queue)}`, apiNames(definition));
   }
 
-  /** Changes only the given settings, and creates the queue if necessary. Needs 0.8 nodes. */
+  /** Changes only the given settings, and creates the queue if necessary. */
   async updateQueue(queue: string, changes: QueueDefinition): Promise<void> {
     await this.call("PATCH", `/queue/${segment(queue)}`, apiNames(changes));
   }

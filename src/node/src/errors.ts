@@ -126,10 +126,6 @@ export function describe(problem: Problem): string {
 }
 
 export function errorOf(problem: Problem, mayHaveBeenApplied = false): SelarasError {
-  // The name of a unique job is an object, which a 0.9 node takes for a mistake.
-  if (/^(messages\[\d+\]\.)?name: must be a string$/.test(problem.detail)) {
-    problem = { ...problem, detail: "name: unique jobs require Selaras 0.10 or later on every node" };
-  }
   const kind = BY_STATUS[problem.status] ?? BY_TITLE[problem.title] ?? ProblemError;
   return new kind(describe(problem), problem, mayHaveBeenApplied || problem.may_have_been_applied === true);
 }

@@ -42,13 +42,11 @@ test("submits share a call, and take no plain message for a job", async (t) => {
 
 test("a unique job has the handle of the job that it joins, and is never sent as a plain name", async (t) => {
   const joined = { success: true, message_id: "m", job_id: "earlier", duplicate: true };
-  const ofOldNode = problem(400, "bad request", { detail: "name: must be a string" });
-  const { client, bodies } = await standIn(t, { [SEND]: [joined, ofOldNode] });
+  const { client, bodies } = await standIn(t, { [SEND]: [joined] });
   const options = { name: "n", uniqueUntil: "started" };
 
   const { id, duplicate } = await client.submit("q", 1, options);
   assert.deepEqual([id, duplicate, bodies(SEND)[0].name], ["earlier", true, { unique: "n", until: "started" }]);
-  await assert.rejects(client.submit("q", 1, options), /unique jobs require Selaras 0.10/);
   await assert.rejects(client.submit("q", 1, { uniqueUntil: "started" }), /needs a name/);
   await assert.rejects(client.submit("q", 1, { name: "n", uniqueUntil: true }), /"started" or "finished"/);
   await assert.rejects(client.send("q", 1, options), /uniqueUntil/);
@@ -291,7 +289,7 @@ test("close waits for sends, submits and joins that nobody awaits", async (t) =>
 
 test("a checkpoint needs a confirmation, and a failure has a bounded trace", async (t) => {
   const polled = { messages: [delivery(1, { job_id: "j", checkpoint: 0 })] };
-  const extend = ({ checkpoint }) => ({ success: true, checkpoint_saved: checkpoint === 1 });
+  const extend = ({ checkpoint }) => (checkpoint === 2 ? problem(400, "bad checkpoint") : EMPTY);
   const { client, bodies } = await standIn(t, { [CONSUME]: [polled, EMPTY], [EXTEND]: [extend] });
   client.worker("q", async (message) => {
     await message.checkpoint(message.lastCheckpoint + 1);
@@ -305,7 +303,7 @@ test("a checkpoint needs a confirmation, and a failure has a bounded trace", asy
   );
   const [{ worker, stack_trace: trace }] = bodies(NACK);
   assert.match(worker, /@/);
-  assert.match(trace, /jobs\.test\.mjs.*Caused by: .*require Selaras 0\.8/s);
+  assert.match(trace, /jobs\.test\.mjs.*Caused by: .*bad checkpoint/s);
   assert.ok(trace.length < 4096);
 });
 

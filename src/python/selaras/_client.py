@@ -208,7 +208,7 @@ class Selaras:
         self.call("PUT", f"/queue/{segment(queue)}", dict(definition))
 
     def update_queue(self, queue: str, /, **changes: Unpack[QueueDefinition]) -> None:
-        """Changes only the given settings, and creates the queue if necessary. Needs 0.8 nodes."""
+        """Changes only the given settings, and creates the queue if necessary."""
         self.call("PATCH", f"/queue/{segment(queue)}", dict(changes))
 
     def declare_schedule(self, schedule: str, /, **definition: Unpack[ScheduleDefinition]) -> None:

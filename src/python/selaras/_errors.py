@@ -111,7 +111,5 @@ def describe(problem: dict[str, Any]) -> str:
 
 
 def error_of(problem: dict[str, Any], may_have_been_applied: bool = False) -> SelarasError:
-    if str(problem.get("detail")).endswith("name: must be a string"):  # only a unique job's name is anything else
-        problem = problem | {"detail": "name: unique jobs require Selaras 0.10 or later on every node"}
     kind = _BY_STATUS.get(problem.get("status", 0)) or _BY_TITLE.get(problem.get("title", ""), ProblemError)
     return kind(describe(problem), problem, may_have_been_applied or problem.get("may_have_been_applied", False))

@@ -49,7 +49,6 @@ def test_results_failures_and_context(command, mode):
 @MODES
 def test_progress_checkpoints_cancellation_and_lost_leases(node, command, mode):
     start(command, *mode)
-    node.on("/queue/extend/chores.resume", {"success": True, "checkpoint_saved": True})
     job = submit(command, "resume", checkpoint=4)
     assert command.outcome(job)["result"] == command.reported(job, "checkpoint") == 5
     assert command.reported(job, "progress") == 9999

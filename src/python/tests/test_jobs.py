@@ -336,12 +336,12 @@ def test_checkpoint_needs_a_confirmation_and_a_failure_has_a_bounded_trace(node,
             raise RuntimeError("x" * 100_000) from failure
 
     node.on(CONSUME, {"messages": [delivery(1) | {"job_id": "j", "checkpoint": 0}]}, EMPTY)
-    node.on(EXTEND, lambda body: {"success": True, "checkpoint_saved": body.get("checkpoint") == 1})
+    node.on(EXTEND, lambda body: problem(400, "bad checkpoint") if body.get("checkpoint") == 2 else EMPTY)
     client.worker("q", handle)
     eventually(lambda: node.bodies(NACK))
     assert [body["checkpoint"] for body in node.bodies(EXTEND) if "checkpoint" in body] == [1, 2]
     nack = node.bodies(NACK)[0]
-    assert "require Selaras 0.8" in nack["error"]
+    assert "bad checkpoint" in nack["error"]
     assert "@" in nack["worker"]
     assert "in handle" in nack["stack_trace"]
     assert len(nack["stack_trace"]) < 4096

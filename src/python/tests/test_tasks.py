@@ -2,10 +2,10 @@ import asyncio
 from contextvars import Context
 
 import pytest
-from conftest import SEND, problem
+from conftest import SEND
 from tenants import Tenants, tenant
 
-from selaras import ProblemError, Reject, current_message
+from selaras import Reject, current_message
 from selaras.testing import AsyncFakeSelaras, FakeSelaras, inline_tasks
 
 
@@ -127,12 +127,10 @@ def test_unique_task_does_not_join_the_job_of_another_tenant():
 
 
 def test_unique_submit_returns_the_job_that_it_has_joined(node, client):
-    node.on(SEND, {"job_id": "open", "duplicate": True}, problem(400, "bad", detail="name: must be a string"))
+    node.on(SEND, {"job_id": "open", "duplicate": True})
     job = client.submit("q", 1, name="n", unique_until="finished")
     assert (job.id, job.duplicate) == ("open", True)
     assert node.bodies(SEND)[0]["name"] == {"unique": "n", "until": "finished"}
-    with pytest.raises(ProblemError, match=r"unique jobs require Selaras 0\.10"):
-        client.submit("q", 1, name="n", unique_until="finished")
 
 
 def test_unique_needs_a_named_job_outside_a_join():

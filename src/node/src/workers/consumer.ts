@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import type { Dispatcher } from "../delivery/dispatcher";
-import { CancelRequestedError, isRefusal, SelarasError, UnavailableError } from "../errors";
+import { CancelRequestedError, isRefusal, UnavailableError } from "../errors";
 import { type Nack, stackTraceOf } from "./failures";
 import type { Source } from "../delivery/grant";
 import { Taken } from "./handling";
@@ -217,8 +217,7 @@ export class Consumer implements Source {
   /** The request id keeps a delayed retry from overwriting a later checkpoint. */
   private async saveCheckpoint(receipt: string, json: string): Promise<void> {
     const body = withJson({ receipt, visibility_ms: this.leaseMs }, "checkpoint", json);
-    const answer = await this.transport.send<Outcome>(this.settlement("extend", body));
-    if (!answer.checkpoint_saved) throw new SelarasError("checkpoints require Selaras 0.8 on all nodes");
+    await this.transport.send(this.settlement("extend", body));
   }
 
   private async reportLast({ delivery, lease, progress }: Taken, stopping: AbortSignal): Promise<void> {

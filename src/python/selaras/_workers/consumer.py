@@ -43,8 +43,7 @@ class Consumer:
     def _save_checkpoint(self, message: Message, checkpoint: bytes) -> None:
         """The request id keeps a delayed retry from overwriting a later checkpoint."""
         body = _with({"receipt": message._receipt, **self._visibility}, b"checkpoint", checkpoint)
-        if not self._transport.send(replace(self._call("extend", body), needs_id=True)).get("checkpoint_saved"):
-            raise SelarasError("checkpoints require Selaras 0.8 on all nodes")
+        self._transport.send(replace(self._call("extend", body), needs_id=True))
 
     def extend(
         self,
