@@ -16,6 +16,7 @@ HANG_UP = object()
 DECLINE = object()
 OPERATIONS = [
     *(f"POST /queue/{verb}/" for verb in ("produce", "consume", "ack", "nack", "extend", "heartbeat")),
+    "POST /receive",
     *("POST /lock", "POST /lock/renew", "POST /unlock", "POST /cache", "GET /cache/", "DELETE /cache/", "GET /job//"),
 ]
 PART_BYTES = 30_000
@@ -142,6 +143,9 @@ class Subscription:
             time.sleep(0.01)
         self._link.reply(self._id, 200, b'{"results":[]}')
 
+    def refuse(self, problem):
+        self._link.reply(self._id, problem["status"], json.dumps(problem).encode())
+
     def _serve(self, grant):
         pool, server, pushes = grant["pool"], self._link.server, []
 
@@ -180,7 +184,7 @@ class Link:
         handler.send_header("Sec-WebSocket-Accept", base64.b64encode(digest.digest()).decode())
         handler.send_header("Sec-WebSocket-Protocol", "selaras.v1")
         handler.end_headers()
-        operations = [it.encode() for it in OPERATIONS + ["POST /receive"] * self.server.has_receive]
+        operations = [it.encode() for it in OPERATIONS]
         self.send(1, 0, struct.pack(">I", len(operations)) + strings(*operations) + bytes(4))
         try:
             while (message := self._read())[0] != 8:
@@ -195,8 +199,8 @@ class Link:
         with suppress(OSError):
             socket.socket.shutdown(self._handler.connection, socket.SHUT_RDWR)
 
-    def reply(self, call_id, status, text, pushes=()):
-        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text), pushes)
+    def reply(self, call_id, status, text):
+        self.send(5, call_id, struct.pack(">III", status, 0, self.is_leaving) + strings(text))
 
     def send(self, kind, call_id, fields, pushes=()):
         """Nothing overtakes the frame once the client has one of its pushes."""
@@ -269,5 +273,4 @@ class Link:
         answer = ask(method, path, body)
         if answer is HANG_UP:
             return self.hang_up()
-        (status, text), pushes = answer, []
-        self.reply(call_id, status, take_pushes(text, pushes) if path.startswith("/queue/consume/") else text, pushes)
+        self.reply(call_id, *answer)
