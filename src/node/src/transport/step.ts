@@ -9,7 +9,7 @@ const OF_WHOLE_CLUSTER = ["redis unavailable", "no quorum"];
 export type Event = "start" | "unsent" | "overdue" | "broken" | "failed" | "cluster_failed";
 
 /** Free and patient calls are repeated without the budget, and the silence of a patient one is no failure. */
-export type Policy = "budgeted" | "free" | "patient" | "one_round" | "once";
+export type Policy = "budgeted" | "free" | "patient" | "once";
 
 /** A node, as one call sees it. */
 export interface Candidate {
@@ -79,7 +79,7 @@ function afterSilence(it: Situation): Step {
   const { policy, budget, isBusy } = it;
   const node = another(it);
   const blames = !isBusy && policy !== "patient";
-  if (node === undefined) return policy === "one_round" ? { action: "fail", blames } : { action: "wait" };
+  if (node === undefined) return { action: "wait" };
   const isFree = policy === "free" || policy === "patient" || (!isBusy && it.leftMs <= it.elapsedMs);
   const canSpend = budget === "ample" || (budget === "some" && !isBusy);
   return isFree || canSpend ? { action: "send", node, spends: !isFree, blames } : { action: "hold" };
@@ -89,7 +89,7 @@ function afterFailure(it: Situation): Step {
   const node = untried(it);
   if (node === undefined) {
     const isOpen = it.nodes.some((each) => each.isOpen);
-    return { action: isOpen ? "wait" : it.policy === "one_round" ? "fail" : "pause", blames: true };
+    return { action: isOpen ? "wait" : "pause", blames: true };
   }
   const spends = it.event === "cluster_failed" && it.policy === "budgeted";
   return spends && it.budget === "none"
@@ -99,7 +99,7 @@ function afterFailure(it: Situation): Step {
 
 /** Returns an untried node, or else the first one of a new round. */
 function another(it: Situation): number | undefined {
-  return untried(it) ?? (it.policy === "one_round" ? undefined : best(it.nodes, (node) => !node.isOpen));
+  return untried(it) ?? best(it.nodes, (node) => !node.isOpen);
 }
 
 function untried(it: Situation): number | undefined {

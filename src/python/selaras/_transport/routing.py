@@ -8,8 +8,8 @@ from typing import Literal, NamedTuple
 Event = Literal["start", "unsent", "overdue", "broken", "failed", "cluster_failed"]
 """The call or its next round begins, an attempt has waited too long for a connection or a response, a connection has
 ended for the first time at its node, the node has failed, or something that all nodes depend on has."""
-Policy = Literal["budgeted", "free", "patient", "one_round", "once"]
-"""Only `budgeted` and `one_round` calls need the budget for a repetition. To `patient` ones, silence is no failure."""
+Policy = Literal["budgeted", "free", "patient", "once"]
+"""Only `budgeted` calls need the budget for a repetition. To `patient` ones, silence is no failure."""
 Level = Literal["none", "some", "ample"]
 Action = Literal["send", "wait", "hold", "pause", "fail"]
 """`hold` is a short `wait` for the budget. After a `pause`, the call starts again."""
@@ -102,7 +102,7 @@ def _after_silence(it: Situation) -> Step:
     """A node that serves nothing is left without budget in the second half of the call's time."""
     node, blames = _another(it), not it.is_busy and it.policy != "patient"
     if node is None:
-        return Step("fail", blames=blames) if it.policy == "one_round" else Step("wait")
+        return Step("wait")
     if it.policy in ("free", "patient") or (not it.is_busy and it.left <= it.elapsed):
         return Step("send", node, blames=blames)
     can_spend = it.budget == "ample" or (it.budget == "some" and not it.is_busy)
@@ -115,13 +115,13 @@ def _after_failure(it: Situation) -> Step:
         return Step("pause", blames=True) if spends and it.budget == "none" else Step("send", node, spends, True)
     if any(each.is_open for each in it.nodes):
         return Step("wait", blames=True)
-    return Step("fail" if it.policy == "one_round" else "pause", blames=True)
+    return Step("pause", blames=True)
 
 
 def _another(it: Situation) -> int | None:
     """Returns an untried node, or else the first one of a new round."""
     node = _untried(it)
-    return node if node is not None or it.policy == "one_round" else _best(it, lambda each: not each.is_open)
+    return node if node is not None else _best(it, lambda each: not each.is_open)
 
 
 def _untried(it: Situation) -> int | None:
