@@ -192,7 +192,7 @@ class LinkIT {
 
   @Test
   @Tag("faults")
-  void clientThatConsumesAndReadsNothing_losesItsLink() throws IOException {
+  void clientThatConsumesAndReadsNothing_holdsOnlyItsWindow_andLosesItsLink() throws IOException {
     String large = "{\"message\":\"%s\"}".formatted("-".repeat(1_000_000));
     try (RawLink deaf = new RawLink(TestCluster.shared().httpPort(1), "")) {
       deaf.send(
@@ -204,8 +204,18 @@ class LinkIT {
       }
 
       assertThat(link.call(ask(1, "POST", produce, ONE, "1")).status()).isEqualTo(200);
-      assertThatThrownBy(() -> deaf.next(Frame.Cancel.class))
-          .isInstanceOfAny(EOFException.class, SocketException.class);
+      assertThat(node.get(1, "/queue/stats/" + name).json().getInt("in_flight")).isLessThan(45);
+      Eventually.holds("the node has hung up", BOUND, () -> !canWrite(deaf));
+    }
+  }
+
+  /** Reading would let the node write again, and so keep the link. */
+  private static boolean canWrite(RawLink link) {
+    try {
+      link.send(new Frame.EndWait(Integer.MAX_VALUE));
+      return true;
+    } catch (IOException closed) {
+      return false;
     }
   }
 
