@@ -41,6 +41,7 @@ final class BulkTurn {
       LuaScript.load("rerun/must-wait").alsoWhenFull().expendable();
   private static final Set<JobState> REPAIRABLE = Set.of(JobState.FAILED, JobState.EXPIRED);
   private static final Duration TURN = Duration.ofSeconds(2);
+  private static final Duration TICK = Duration.ofMillis(1);
   private static final Duration WAIT = Duration.ofMillis(200);
   private static final int MAX_WAITS = 25;
   private static final int AT_ONCE = 100;
@@ -82,6 +83,8 @@ final class BulkTurn {
   private JobCursor begin() {
     Object now =
         runs.calls().runOnce(new Partition(request.queue(), 0), request.requestId(), BEGIN.call());
+    // a later turn tells the runs of this rerun from those that it may repeat by their millisecond
+    LockSupport.parkNanos(TICK.toNanos());
     return new JobCursor(Long.parseLong((String) now), "", "");
   }
 

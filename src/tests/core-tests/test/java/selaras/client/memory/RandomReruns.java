@@ -211,6 +211,8 @@ final class RandomReruns {
   private void rerunAllWithALostResponse(String queue) {
     failAll();
     var requestId = Optional.of("call-" + log.size());
+    node.beginRerunAll(queue, requestId);
+    clock.pass(1); // as a real clock does before the first job is rerun
     rules.checkOneCall(
         () -> {
           for (int attempt = 0; attempt < 2; attempt++) {

@@ -257,6 +257,13 @@ public final class JobNode implements AutoCloseable {
     return sums;
   }
 
+  /** Fixes the time at which the bulk rerun with this request ID has begun, and reruns nothing. */
+  public void beginRerunAll(String queue, Optional<String> requestId) {
+    JobFilter none = JobFilter.of(JobState.FAILED).within(0, 1);
+    bulk.takeTurn(
+        new BulkReruns.Request(queue, none, false, JobCursor.START, requestId, any -> true));
+  }
+
   public int redriveToOrigins(String queue) {
     return parts.redriveToOrigins(queue);
   }
