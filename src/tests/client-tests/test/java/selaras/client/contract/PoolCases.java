@@ -79,9 +79,11 @@ interface PoolCases extends ContractCluster {
     pool.listen(filled("lone", 20), String.class, lone);
     lone.awaitStarted(3);
 
-    limited.finish(6);
+    // a queue whose acknowledgements are late asks for nothing, and its slots go to the other one
+    limited.permits.release(6);
     lone.awaitStarted(5);
     lone.finish(20);
+    limited.awaitStarted(6);
 
     assertThat(limited.most).hasValue(2);
     assertThat(lone.most).hasValue(5);

@@ -67,8 +67,16 @@ public abstract class ShedLockContract {
         .hasMessageContaining("256");
   }
 
+  /** A brief lock whose time is over when its grant arrives is rightly not returned. */
   private SimpleLock locked(Duration atMost, Duration atLeast) {
-    return lock(one(), task, atMost, atLeast).orElseThrow();
+    while (true) {
+      long asked = System.nanoTime();
+      Optional<SimpleLock> lock = lock(one(), task, atMost, atLeast);
+      if (lock.isPresent() || !hasPassed(atMost.dividedBy(2), asked)) {
+        return lock.orElseThrow();
+      }
+      freeAfter(asked);
+    }
   }
 
   private boolean isFree() {
