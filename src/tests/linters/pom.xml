@@ -52,6 +52,7 @@
                   <includes>
                     <include>.ci/benchmarks</include>
                     <include>.ci/clients</include>
+                    <include>.ci/repeat</include>
                     <include>.ci/rotation</include>
                     <include>.ci/run</include>
                     <include>jmeter/**/*.sh</include>
