@@ -51,10 +51,6 @@ final class ConsumeCall {
   private static final int ROUNDS_MAX = 100;
 
   private static final String VERB = "consume";
-  private static final String NEEDS = "needs ";
-
-  /** The number of values in an answer of the script before those of its messages. */
-  private static final int BEFORE_MESSAGES = 3;
 
   private static final String SHARE_IS_FILLED =
       "the retries, dead letters and unacknowledged messages of this queue fill its"
@@ -429,18 +425,17 @@ final class ConsumeCall {
             partition, VERB, request, held.isEmpty() ? call : PagedReplies.withHeld(call, held))
         .thenCompose(
             reply -> {
-              List<?> answer = (List<?>) reply;
-              boolean hasMadeDeadLetters = answer.get(2).equals(1L);
+              var answer = new ConsumeReply((List<?>) reply);
               CompletableFuture<Offered> result = readOrAskAgain(partition, call, answer, held);
-              return hasMadeDeadLetters
+              return answer.hasMadeDeadLetters()
                   ? parts.deadLetters.move(partition, definition).thenCompose(moved -> result)
                   : result;
             });
   }
 
   private CompletableFuture<Offered> readOrAskAgain(
-      Partition partition, ScriptCall call, List<?> answer, List<PageTexts> held) {
-    String outcome = (String) answer.getFirst();
+      Partition partition, ScriptCall call, ConsumeReply answer, List<PageTexts> held) {
+    String outcome = answer.outcome();
     if (outcome.equals("later")) {
       return ask(partition, call, held);
     }
@@ -460,8 +455,8 @@ final class ConsumeCall {
   }
 
   private CompletableFuture<Offered> read(
-      Partition partition, List<?> answer, List<PageTexts> held) {
-    Object outcome = answer.getFirst();
+      Partition partition, ConsumeReply answer, List<PageTexts> held) {
+    String outcome = answer.outcome();
     RememberedAnswers.checkNotSuperseded(outcome);
     if (outcome.equals("withdrawn")) {
       throw new PollWithdrawnException();
@@ -474,8 +469,8 @@ final class ConsumeCall {
       throw new StoreUnavailableException(namingMaster(TOO_MANY_IDS, partition), false, null);
     }
     isRepeated |= outcome.equals("repeated");
-    if (outcome instanceof String text && text.startsWith(NEEDS)) {
-      neededBytes = Long.parseLong(text.substring(NEEDS.length()));
+    if (answer.neededBytes() > 0) {
+      neededBytes = answer.neededBytes();
     } else if (outcome.equals("too many in flight")) {
       leaseLimit =
           "at most " + definition.inFlightMax() + " messages of a partition may be in flight";
@@ -486,16 +481,13 @@ final class ConsumeCall {
     } else if (outcome.equals("no memory")) {
       filledShare = namingMaster(SHARE_IS_FILLED, partition);
     }
-    var offered = new Offered(((Long) answer.get(1)).intValue(), !outcome.equals("call again"));
-    if (answer.size() == BEFORE_MESSAGES) {
+    var offered = new Offered(answer.usedOffers(), !outcome.equals("call again"));
+    if (!answer.hasMessages()) {
       return CompletableFuture.completedFuture(offered);
     }
-    long position = answer.getLast() instanceof Long it ? it : 0;
-    List<?> rest = answer.subList(0, answer.size() - (position > 0 ? 1 : 0));
-    Map<String, String> checkpoints = checkpointsIn(rest);
-    int end = rest.size() - (checkpoints.isEmpty() ? 0 : 1);
-    var messages = new PackedMessage.Columns(answer.subList(BEFORE_MESSAGES, end));
-    return DeliveredTexts.of(partitions, partition, messages, held, leaseTime().dividedBy(2))
+    Map<String, String> checkpoints = answer.checkpoints();
+    return DeliveredTexts.of(
+            partitions, partition, answer.messages(), held, leaseTime().dividedBy(2))
         .thenApply(
             read -> {
               for (Delivery it : read.deliveries()) {
@@ -504,7 +496,8 @@ final class ConsumeCall {
                 taken.add(it.limitedBy(timeLimit()).withCheckpoint(checkpoint));
               }
               if (read.isWhole() && definition.partitions() == 1) {
-                taken.add(taken.removeLast().endingCall(outcome.equals("emptied"), position));
+                taken.add(
+                    taken.removeLast().endingCall(outcome.equals("emptied"), answer.position()));
               }
               return offered;
             });
@@ -513,17 +506,5 @@ final class ConsumeCall {
   private String namingMaster(String refusal, Partition partition) {
     return refusal.replace(
         "%s", MemoryRefusal.where(context.quotaOf(partition).allowances().master()));
-  }
-
-  /** Returns the checkpoints that follow the messages, by sequence. */
-  private static Map<String, String> checkpointsIn(List<?> answer) {
-    if (!(answer.getLast() instanceof List<?> pairs)) {
-      return Map.of();
-    }
-    Map<String, String> all = new HashMap<>();
-    for (int i = 0; i < pairs.size(); i += 2) {
-      all.put((String) pairs.get(i), (String) pairs.get(i + 1));
-    }
-    return all;
   }
 }
