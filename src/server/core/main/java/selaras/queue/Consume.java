@@ -131,6 +131,10 @@ public record Consume(
     return by(new Caller(caller.owner, caller.watcher, caller.pollId, caller.consumer, mark));
   }
 
+  public Consume watchedBy(String node) {
+    return by(new Caller(caller.owner, node, caller.pollId, caller.consumer, caller.mark));
+  }
+
   public Consume inPoll(String id) {
     return by(
         new Caller(caller.owner, caller.watcher, Optional.of(id), caller.consumer, caller.mark));

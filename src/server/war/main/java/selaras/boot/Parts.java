@@ -346,7 +346,7 @@ final class Parts {
   @Produces @Singleton
   final RedisRecentConsumers recentConsumers = new RedisRecentConsumers(store, System::nanoTime);
 
-  @Produces @Singleton final Settlements settlements = new Settlements(System::nanoTime);
+  @Produces @Singleton final Settlements settlements = new Settlements();
   final QueueNotifications queueNotifications =
       new QueueNotifications(store, settings.queueSubscription, settlements);
 

@@ -3,8 +3,6 @@ package selaras.queue.consumer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -27,8 +25,6 @@ import selaras.queue.dispatch.PooledQueue;
  */
 public final class LongPolls {
   private static final System.Logger LOG = System.getLogger(LongPolls.class.getName());
-  private static final int POOL = 1;
-  private static final long GRANT = 1;
 
   private final Dispatcher dispatcher;
   private final WorkQueue queues;
@@ -67,23 +63,13 @@ public final class LongPolls {
             ? Certainty.LOOKING
             : Certainty.VERIFYING.unlessHurried(wait);
     var sole = PooledQueue.sole(queue, wait.isZero() ? command : command.waiting());
-    var grant =
-        new CreditGrant(
-            POOL,
-            GRANT,
-            "",
-            command.max(),
-            false,
-            wait,
-            certainty,
-            Map.of(),
-            Optional.of(List.of(sole)));
+    var grant = CreditGrant.single(command.max(), wait, certainty, sole);
     var outcome = new CompletableFuture<ConsumeOutcome>();
     Dispatcher.Credit credit =
         dispatcher.singleUsePool(new Poll(command, connection, outcome), connection.window());
     credit.grant(grant);
     if (!outcome.isDone()) {
-      connection.endOfWait().thenRun(() -> credit.end(POOL, GRANT));
+      connection.endOfWait().thenRun(() -> credit.end(grant.pool(), grant.number()));
       outcome.whenComplete(
           (any, failure) -> {
             if (outcome.isCancelled()) {
@@ -126,14 +112,9 @@ public final class LongPolls {
     @Override
     public void accept(GrantResult result) {
       boolean isHeard =
-          switch (result.responses().getFirst()) {
-            case GrantResult.Consumed it ->
-                outcome.complete(
-                    new ConsumeOutcome.Delivered(it.deliveries(), result.reservation()));
-            case GrantResult.OverLimit it ->
-                outcome.complete(new ConsumeOutcome.OverLimit(it.limit()));
-            case GrantResult.Refused it -> outcome.completeExceptionally(it.why());
-          };
+          result.responses().getFirst() instanceof GrantResult.Refused it
+              ? outcome.completeExceptionally(it.why())
+              : outcome.complete(ConsumeOutcome.of(result));
       if (!isHeard && command.requestId().isEmpty()) {
         dispatcher.handBack(result);
       } else if (!isHeard) {

@@ -3,7 +3,6 @@ package selaras.queue.consumer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongSupplier;
 import selaras.queue.Delivery;
 import selaras.queue.Receipt;
 
@@ -17,8 +16,7 @@ import selaras.queue.Receipt;
  * unacknowledged until its lease ends.
  */
 public final class Settlements {
-  private final LongSupplier nanos;
-  private final Map<String, Credit> watched = new ConcurrentHashMap<>();
+  private final Map<String, Subscriber> watched = new ConcurrentHashMap<>();
 
   /**
    * The name of this node, which is different after each start. The Lua scripts rely on its nine
@@ -26,20 +24,20 @@ public final class Settlements {
    */
   private final String watcher = "s%08x".formatted(ThreadLocalRandom.current().nextInt());
 
-  /**
-   * @param nanos a monotonic clock
-   */
-  public Settlements(LongSupplier nanos) {
-    this.nanos = nanos;
-  }
-
   /** Returns the name under which subscribers of this node consume. */
   public String watcher() {
     return watcher;
   }
 
-  Credit credit(int limit) {
-    return new Credit(limit, watched, nanos);
+  /** Returns the ID under which the subscriber learns what becomes of the delivery. */
+  String watch(Delivery delivery, Subscriber subscriber) {
+    String deliveryId = deliveryId(delivery);
+    watched.put(deliveryId, subscriber);
+    return deliveryId;
+  }
+
+  void forget(String deliveryId) {
+    watched.remove(deliveryId);
   }
 
   /**
@@ -52,9 +50,9 @@ public final class Settlements {
    */
   public void receiptUsed(String sequence, String token, long leaseMillis) {
     String deliveryId = deliveryId(sequence, token);
-    Credit credit = leaseMillis > 0 ? watched.get(deliveryId) : watched.remove(deliveryId);
-    if (credit != null) {
-      credit.receiptUsed(deliveryId, leaseMillis);
+    Subscriber subscriber = watched.get(deliveryId);
+    if (subscriber != null) {
+      subscriber.receiptUsed(deliveryId, leaseMillis);
     }
   }
 

@@ -49,6 +49,26 @@ public record CreditGrant(
     }
   }
 
+  /** Returns the only grant of a pool that has one queue. */
+  public static CreditGrant single(int max, Duration wait, Certainty certainty, PooledQueue queue) {
+    return new CreditGrant(
+        1, 1, "", max, false, wait, certainty, Map.of(), Optional.of(List.of(queue)));
+  }
+
+  /** Returns a standing grant of a pool that has one queue. */
+  public static CreditGrant standing(long number, int total, Duration wait, PooledQueue queue) {
+    return new CreditGrant(
+        1,
+        number,
+        "",
+        total,
+        true,
+        wait,
+        Certainty.TRUSTING,
+        Map.of(),
+        Optional.of(List.of(queue)));
+  }
+
   /** Returns a grant without credit, which stands in for one that is ended before it arrives. */
   static CreditGrant empty(int pool, long number) {
     return new CreditGrant(

@@ -225,13 +225,11 @@ class QueueRequests {
   Subscriber.Options options(
       String queue, Query query, String callerMark, Supplier<Duration> byDefault) {
     int credit = Math.min(DEFAULT_CREDIT, consumers.creditMax());
-    return new Subscriber.Options(
-        queue,
-        query.call().owner(),
-        callerMark,
-        query.count("credit", credit, consumers.creditMax()),
-        visibility(query),
-        byDefault);
+    int max = query.count("credit", credit, consumers.creditMax());
+    Consume terms =
+        new Consume(max, visibility(query), false, Optional.empty())
+            .by(Consume.Caller.of(query.call().owner()));
+    return new Subscriber.Options(queue, terms.withCallerMark(callerMark), byDefault);
   }
 
   /** Returns the receipt, which must belong to the caller. */

@@ -25,10 +25,10 @@ import selaras.queue.QueueDefinition;
 import selaras.queue.QueueLimits;
 import selaras.queue.consumer.ConsumeOutcome;
 import selaras.queue.consumer.ConsumerLimits;
-import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.RecentConsumers;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.Subscriber;
+import selaras.queue.dispatch.Dispatcher;
 import selaras.store.StoreUnavailableException;
 import selaras.web.http.Call;
 import selaras.web.http.EventStream;
@@ -51,7 +51,7 @@ public class QueueSubscriptionsResource {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   @Inject private QueueCatalog catalog;
-  @Inject private LongPolls longPolls;
+  @Inject private Dispatcher dispatcher;
   @Inject private Settlements settlements;
   @Inject private Streams streams;
   @Inject private QueueLimits limits;
@@ -77,7 +77,7 @@ public class QueueSubscriptionsResource {
     Streams.EventSender sender =
         stream ->
             serve(
-                new Subscriber(longPolls, settlements, options, limits.batchMax(), isConnected),
+                new Subscriber(dispatcher, settlements, options, isConnected),
                 queue,
                 consumer,
                 stream);
@@ -115,7 +115,6 @@ public class QueueSubscriptionsResource {
 
   /**
    * Sends messages, but stops at a message whose lease has expired because the client reads slowly.
-   * The first message is always sent, since its lease is new.
    */
   private static void send(
       List<Delivery> deliveries, Subscriber subscriber, String queue, EventStream stream)
@@ -123,7 +122,7 @@ public class QueueSubscriptionsResource {
     int sent = 0;
     try {
       for (Delivery delivery : deliveries) {
-        if (sent > 0 && !subscriber.isHeld(delivery)) {
+        if (!subscriber.isHeld(delivery)) {
           break;
         }
         JsonAnswer json = QueueAnswers.delivery(new JsonAnswer().with("queue", queue), delivery);

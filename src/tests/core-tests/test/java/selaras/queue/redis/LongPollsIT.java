@@ -384,7 +384,10 @@ class LongPollsIT {
       Eventually.holds(
           "the node hears of receipts",
           () -> pubsub("CHANNELS", "selaras:q:settled:*").size() >= 2);
-      List<Delivery> first = awaitNext(subscriber);
+      List<Delivery> first = new ArrayList<>();
+      while (first.size() < 3) {
+        first.addAll(awaitNext(subscriber));
+      }
       assertThat(RedisQueues.bodies(first)).containsExactly("0", "1", "2");
       assertThat(next(subscriber)).isEmpty();
       there.redis.ack(queue, first.get(1));
@@ -409,6 +412,29 @@ class LongPollsIT {
       Delivery again = awaitNext(subscriber).get(0);
       assertThat(again.message()).isEqualTo(first.message());
     }
+  }
+
+  @Test
+  void subscribe_leasesEndTwiceAndNoReceiptIsUsed_endsBeforeAThirdDelivery() throws Exception {
+    there.redis.produce(queue, "1");
+    List<Integer> deliveries = new ArrayList<>();
+    try (Subscriber subscriber = here.subscribe(queue, 1, Duration.ofMillis(200))) {
+      while (subscriber.next(LONG) instanceof ConsumeOutcome.Delivered it) {
+        it.deliveries().forEach(each -> deliveries.add(each.receipt().delivery()));
+      }
+    }
+    assertThat(deliveries).containsExactly(1, 2);
+  }
+
+  @Test
+  void subscribe_isClosedWithMessagesThatItHasNotTaken_theyLoseNoAttempt() throws Exception {
+    try (Subscriber subscriber = here.subscribe(queue, 5)) {
+      assertThat(next(subscriber)).isEmpty();
+      there.redis.produce(queue, "1");
+      Eventually.holds("its credit stands", () -> here.dispatcher.reservedBytes() > 0);
+    }
+    Delivery again = deliveries(there.await(queue)).get(0);
+    assertThat(again.receipt().delivery()).isOne();
   }
 
   private static List<Delivery> awaitNext(Subscriber subscriber) {

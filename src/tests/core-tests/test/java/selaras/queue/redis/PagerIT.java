@@ -191,7 +191,7 @@ final class PagerIT extends PagingFixture {
   void pager_findsAGrowingQueue_withoutLookingAtAllOfThem() throws InterruptedException {
     var pauses = new SubscriptionSettings(Duration.ofSeconds(1), HOUR, Duration.ofMillis(100));
     try (var pager = pager(List.of());
-        var news = new QueueNotifications(queues.store, pauses, new Settlements(() -> 0))) {
+        var news = new QueueNotifications(queues.store, pauses, new Settlements())) {
       news.onGrown(pager::noteGrowth);
       news.start(null);
       Eventually.holds(

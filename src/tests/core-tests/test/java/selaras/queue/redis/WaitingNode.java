@@ -10,7 +10,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import selaras.access.Capacity;
-import selaras.access.Owner;
 import selaras.access.PrincipalShare;
 import selaras.job.JobWaits;
 import selaras.job.redis.FormerQueues;
@@ -37,7 +36,7 @@ final class WaitingNode implements AutoCloseable {
   final Dispatcher dispatcher;
   final LongPolls longPolls;
   final JobWaits jobWaits;
-  private final Settlements settlements = new Settlements(System::nanoTime);
+  private final Settlements settlements = new Settlements();
   private final QueueNotifications messages;
   private final ExecutorService answers = Executors.newFixedThreadPool(4);
 
@@ -107,12 +106,9 @@ final class WaitingNode implements AutoCloseable {
   }
 
   Subscriber subscribe(String queue, int credit, Duration lease) {
+    var terms = new Consume(credit, Optional.of(lease), false, Optional.empty());
     return new Subscriber(
-        longPolls,
-        settlements,
-        new Subscriber.Options(queue, Owner.NOBODY, "", credit, Optional.of(lease), () -> lease),
-        RedisQueues.LIMITS.batchMax(),
-        () -> true);
+        dispatcher, settlements, new Subscriber.Options(queue, terms, () -> lease), () -> true);
   }
 
   static Consume command(int max, Optional<String> requestId) {
