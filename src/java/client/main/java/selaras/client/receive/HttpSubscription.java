@@ -30,6 +30,9 @@ final class HttpSubscription {
   /** How long a node may take beyond the wait. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+  /** The same after a call has timed out, or no message would ever arrive over a slow line. */
+  private static final Duration LONG_PATIENCE = Duration.ofSeconds(20);
+
   private static final int FULL_CALL_CHARS = 256 << 10;
 
   private final SharedSubscription shared;
@@ -37,6 +40,7 @@ final class HttpSubscription {
   private final List<Sent> calls = new ArrayList<>();
   private long deadline = System.nanoTime();
   private boolean isMergeScheduled;
+  private boolean isSlow;
 
   private record Sent(Map<Integer, OutgoingGrant> grants, CompletableFuture<Answer> answer) {}
 
@@ -105,13 +109,20 @@ final class HttpSubscription {
     }
     JsonObject body = new JsonObject();
     body.add("credit", credit);
-    Duration total = wait.plus(PATIENCE);
+    Duration total = wait.plus(isSlow ? LONG_PATIENCE : PATIENCE);
+    long slowAt = System.nanoTime() + wait.plus(PATIENCE).toNanos();
     CallTimeouts timeouts = new CallTimeouts(total, total, true, false);
     Sent call =
         new Sent(grants, shared.transport.send(ApiCall.post(Route.RECEIVE.of(), body), timeouts));
     calls.add(call);
     call.answer()
-        .whenComplete((reply, failure) -> shared.steps.execute(() -> ended(call, reply, failure)));
+        .whenComplete(
+            (reply, failure) ->
+                shared.steps.execute(
+                    () -> {
+                      isSlow = System.nanoTime() - slowAt >= 0 && (failure == null || !isSlow);
+                      ended(call, reply, failure);
+                    }));
     sendWaiting();
   }
 

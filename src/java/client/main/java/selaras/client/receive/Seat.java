@@ -64,8 +64,11 @@ public final class Seat {
   /** The withdrawals and pauses that the next grant waits for. */
   private int holds;
 
-  /** The age of the demand at the first of its failures in a row, or null. */
-  private Duration failingSince;
+  /** The first and the latest of its failures in a row, which may have hit several demands. */
+  private long firstFailure;
+
+  private long lastFailure;
+  private boolean isFailing;
 
   private boolean hasLeft;
   private volatile boolean isRecalled;
@@ -83,7 +86,6 @@ public final class Seat {
     change(
         () -> {
           demand = asked;
-          failingSince = null;
           if (!hasLeft && !asked.terms.equals(terms)) {
             pool.takeTerms(this, asked.terms);
           }
@@ -184,6 +186,7 @@ public final class Seat {
       failedAtNode(response);
     } else {
       pauses.reset();
+      isFailing = false;
       unansweredPoll = null;
       if (!isEmpty || (demand != null && (demand.isDue() || !to.isCutShort()))) {
         arrivals.add(new Arrival(response, nextLease));
@@ -215,12 +218,14 @@ public final class Seat {
   }
 
   private void failDemandIfLasting(Throwable why) {
-    if (demand != null) {
-      failingSince = failingSince == null ? demand.age() : failingSince;
-      if (subscription.isClosed()
-          || demand.age().minus(failingSince).compareTo(occupant.timeout()) >= 0) {
-        takeDemand().answer().completeExceptionally(why);
-      }
+    long now = System.nanoTime();
+    long timeout = occupant.timeout().toNanos();
+    boolean goesOn = isFailing && now - lastFailure < 2 * timeout; // a withdrawal takes one
+    firstFailure = goesOn ? firstFailure : now;
+    lastFailure = now;
+    isFailing = true;
+    if (demand != null && (now - firstFailure >= timeout || subscription.isClosed())) {
+      takeDemand().answer().completeExceptionally(why);
     }
   }
 
@@ -241,7 +246,7 @@ public final class Seat {
     if (hasArrivals) {
       occupant.onArrival().run();
     } else if (grant != null && !grant.isOpen()) {
-      failingSince = grant.hasFailed ? failingSince : null;
+      isFailing &= grant.hasFailed;
       grant = null;
     } else if (grant != null && grant.results == 0 && isUnwanted()) {
       subscription.end(grant);
