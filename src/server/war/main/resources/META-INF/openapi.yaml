@@ -4247,7 +4247,7 @@ components:
         attempts: {type: array, description: "in details: the last five failed attempts, newest first", items: {$ref: "#/components/schemas/JobAttempt"}}
         input: {$ref: "#/components/schemas/InspectedMessage"}
         input_queue: {type: string, description: "in details: the queue that has the input, which may be a dead-letter queue"}
-        input_missing: {type: string, enum: [gone, none, forbidden, unavailable], description: "in details: why there is no input"}
+        input_missing: {type: string, enum: [gone, none, forbidden, unavailable], description: "in details: why there is no input. gone: the message was settled, deleted or has expired; none: the job is a join, or a final step that is not queued yet; forbidden: it is in a dead-letter queue that you may not read; unavailable: it cannot be read now"}
         still_ms: {type: integer, format: int64, description: "only in the list of joins: the time since changed_at"}
     JobAttempt:
       type: object
