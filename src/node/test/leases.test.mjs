@@ -68,6 +68,19 @@ for (const [failure, members] of [
   });
 }
 
+for (const [timeToLive, words] of [
+  [1000, /expires before its retry in 60000 ms/],
+  [7_200_000, /is to come again in 60000 ms:/],
+]) {
+  test(`the log promises a retry only within the time to live of ${timeToLive} ms`, async (t) => {
+    const expiring = { ...DELIVERY, expires_at: Date.now() + timeToLive };
+    const { client, bodies, warnings } = await standIn(t, { [CONSUME]: [expiring, EMPTY] });
+    client.worker("q", () => Promise.reject(new Retry("busy", { delayMs: 60_000 })));
+    await eventually(() => bodies(NACK).length);
+    assert.match(`${warnings}`, words);
+  });
+}
+
 test("a message whose lease has ended behind a blocking handler is given back untried", async (t) => {
   const { client, bodies } = await standIn(t, { [CONSUME]: [{ messages: [DELIVERY, DELIVERY] }, EMPTY] });
   client.worker("q", () => block(1000), { concurrency: 2, leaseMs: 1000 });

@@ -1,9 +1,11 @@
 import builtins
+import time
+from types import SimpleNamespace
 
 import pytest
 
 from selaras import Reject, Retry
-from selaras._workers.failures import nack_of
+from selaras._workers.failures import log_failure, nack_of
 
 
 def wrapped(cause):
@@ -34,3 +36,17 @@ def test_failure_while_a_reject_was_handled_is_ordinary_even_if_it_causes_itself
     failure = KeyError()
     failure.__cause__, failure.__context__ = failure, Reject()
     assert list(nack_of(failure, False)) == ["error"]
+
+
+@pytest.mark.parametrize(
+    ("seconds_to_live", "words"),
+    [
+        ([None, 7200], "is to come again in 60000 ms:"),
+        ([1], "expires before its retry in 60000 ms:"),
+        ([1, None], "is to come again in 60000 ms, unless it expires first:"),
+    ],
+)
+def test_log_promises_no_retry_after_the_expiry(caplog, seconds_to_live, words):
+    messages = [SimpleNamespace(id="m", expires_at_ms=it and (time.time() + it) * 1000) for it in seconds_to_live]
+    log_failure(Retry(delay=60), "q", messages)
+    assert words in caplog.text

@@ -17,6 +17,10 @@ export interface Nack {
   untried?: boolean;
 }
 
+interface Expiring {
+  readonly expiresAt?: Date;
+}
+
 export function nackOf(failure: unknown, isAborted: boolean): Nack {
   const error = textOf(failure);
   const request = requestIn(failure);
@@ -49,13 +53,20 @@ function causeOf(failure: unknown): unknown {
   return failure instanceof SelarasError ? failure : isError(failure) && failure.cause;
 }
 
-/** Returns what the log says of the message. */
-export function describeFailure(failure: unknown): string {
+/** Returns what the log says of the messages that have failed together. */
+export function describeFailure(failure: unknown, messages: readonly Expiring[]): string {
   const request = requestIn(failure);
   if (request instanceof Reject) return `becomes a dead letter: ${textOf(failure)}`;
-  if (request instanceof Retry) return `is to come again in ${request.delayMs} ms: ${textOf(failure)}`;
+  if (request instanceof Retry) return `${outlook(messages, request.delayMs)}: ${textOf(failure)}`;
   if (causeOf(failure) instanceof CancelRequestedError) return `is given up: ${textOf(causeOf(failure))}`;
   return `has failed: ${safely(() => inspect(failure))}`;
+}
+
+/** Promises no retry that a time to live will prevent. */
+function outlook(messages: readonly Expiring[], delayMs: number): string {
+  const expiring = messages.filter((it) => it.expiresAt && it.expiresAt.getTime() <= Date.now() + delayMs).length;
+  if (expiring === messages.length) return `expires before its retry in ${delayMs} ms`;
+  return `is to come again in ${delayMs} ms${expiring > 0 ? ", unless it expires first" : ""}`;
 }
 
 /** Names a failure and its causes. Each gets its share of the text, so that a long one hides no other. */

@@ -336,9 +336,10 @@ export class Worker<T = any> extends EventEmitter<WorkerEvents<T>> {
     const nacks = list.map(async (taken, place) => {
       const { message, failed } = taken;
       if (failed && failed !== list[place - 1]?.failed) {
-        const ids = list.filter((it) => it.failed === failed).map((it) => it.message.id);
+        const together = list.filter((it) => it.failed === failed).map((it) => it.message);
+        const ids = together.map((it) => it.id);
         const what = ids.length > 1 ? `each of the messages ${ids.join(", ")}` : `the message ${message.id}`;
-        const line = `${what} of "${this.consumer.queue}" ${describeFailure(failed.reason)}`;
+        const line = `${what} of "${this.consumer.queue}" ${describeFailure(failed.reason, together)}`;
         run.inContext(() => this.consumer.transport.warn(line));
       }
       await this.consumer.nack(taken, run.nackOf(taken), this.stopping.signal);

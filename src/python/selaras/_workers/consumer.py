@@ -171,7 +171,7 @@ class Consumer:
     def _reject(self, message: Message, refusal: SelarasError, stopping: Flag, cancel: Flag) -> None:
         """Another delivery would return the same result."""
         failure = Reject(f"the result cannot be stored: {refusal}")
-        log_failure(failure, self.queue, [message.id])
+        log_failure(failure, self.queue, [message])
         self._settle("nack", [message], nack_of(failure, False), stopping, cancel)
 
     def _for_each(

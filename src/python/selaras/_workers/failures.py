@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import time
 import traceback
 from contextlib import suppress
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from .._errors import CancelRequestedError, QueueFullError, SelarasError, UnavailableError
 from .._support.threads import log
 from .._values import Duration, millis
+
+if TYPE_CHECKING:
+    from .._messages.messages import Message
 
 _TEXT_MAX_CHARS = 1000
 _CAUSES_MAX = 6
@@ -84,17 +88,27 @@ def overdue(nack: dict[str, Any], cause: str) -> dict[str, Any]:
     return {name: value for name, value in nack.items() if name != "excused"} | {"error": error}
 
 
-def log_failure(failure: BaseException, queue: str, ids: list[str]) -> None:
+def log_failure(failure: BaseException, queue: str, messages: list[Message]) -> None:
+    ids = [message.id for message in messages]
     what = f"the message {ids[0]}" if len(ids) == 1 else f"each of the messages {', '.join(ids)}"
     request = _request_in(failure)
     if isinstance(request, Reject):
         log.warning("%s of %r becomes a dead letter: %s", what, queue, _text(failure))
     elif isinstance(request, Retry):
-        log.warning("%s of %r is to come again in %s ms: %s", what, queue, request.delay_ms, _text(failure))
+        log.warning("%s of %r %s: %s", what, queue, _outlook(messages, request.delay_ms), _text(failure))
     elif isinstance(failure, CancelRequestedError):
         log.info("%s of %r is given up: %s", what, queue, failure)
     else:
         log.warning("%s of %r has failed: %s", what, queue, _line(failure), exc_info=failure)
+
+
+def _outlook(messages: list[Message], delay_ms: int) -> str:
+    """Promises no retry that a time to live will prevent."""
+    due_ms = time.time() * 1000 + delay_ms
+    expiring = sum(it.expires_at_ms is not None and it.expires_at_ms <= due_ms for it in messages)
+    if expiring == len(messages):
+        return f"expires before its retry in {delay_ms} ms"
+    return f"is to come again in {delay_ms} ms" + (", unless it expires first" if expiring else "")
 
 
 def _text(failure: BaseException) -> str:

@@ -99,7 +99,7 @@ class Run:
     def log_in_context(self, failure: BaseException) -> None:
         """Logs the handler's exception before the interceptors take away its context, such as a request ID."""
         if self.interceptors and not self._has_ended and (message := self.messages[0])._nack is None:
-            log_failure(failure, message.queue, [message.id])
+            log_failure(failure, message.queue, [message])
             self._logged = failure
 
     def returned(self, result: object, batch: list[Message]) -> None:
@@ -124,7 +124,7 @@ class Run:
         logged, self._logged = self._logged, None
         if not self._has_ended and (failed := [message for message in messages if message._nack is None]):
             if failure is not logged:
-                log_failure(failure, failed[0].queue, [message.id for message in failed])
+                log_failure(failure, failed[0].queue, failed)
             nack = self._nack(nack_of(failure, is_shutdown or self._aborting.is_set()))
             if any(message.job_id is not None for message in failed):
                 nack["stack_trace"] = stack_trace_of(failure)

@@ -3,6 +3,7 @@ package selaras.connector;
 import jakarta.resource.spi.work.Work;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import selaras.client.handler.DeliveryOutcome;
@@ -18,6 +19,7 @@ import selaras.client.messaging.HandlerRun;
 import selaras.client.messaging.Handover;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
+import selaras.connector.health.RetryOutlook;
 
 /** Passes one message to one endpoint on a thread of the container, and settles it. */
 final class BeanDelivery implements Work {
@@ -130,7 +132,10 @@ final class BeanDelivery implements Work {
         .thenAccept(
             ofQueue -> {
               boolean isDead = isLast || (counts && deliveries >= ofQueue);
-              String next = isDead ? "is a dead letter now" : "will be redelivered";
+              String next =
+                  isDead
+                      ? "is a dead letter now"
+                      : RetryOutlook.of(message.expiresAt(), Instant.now());
               String line =
                   "%s %s (%s): %s".formatted(message, next, message.describeDelivery(), why);
               // this may be another thread, if the queue's settings had to be read first

@@ -68,7 +68,7 @@ final class QueueConsumer {
           Level.WARNING,
           () ->
               name
-                  + ": some beans are still running; their messages will be redelivered when the"
+                  + ": some beans are still running; their messages return to the queue when the"
                   + " leases end");
     }
     awaitSettled();

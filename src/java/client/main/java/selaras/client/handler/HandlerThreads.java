@@ -148,7 +148,7 @@ public final class HandlerThreads implements HandlerSlots {
     } catch (Throwable e) {
       LOG.log(
           Level.ERROR,
-          "a message could not be handled, and will be redelivered when its lease expires",
+          "a message could not be handled, and returns to its queue when its lease expires",
           e);
     }
   }
