@@ -33,7 +33,8 @@ open module selaras.client {
   exports selaras.client.local to
       selaras.jms;
   exports selaras.client.messaging to
-      selaras.jms;
+      selaras.jms,
+      selaras.spring.boot.starter;
   exports selaras.client.xa to
       selaras.jms;
 

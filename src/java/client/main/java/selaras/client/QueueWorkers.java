@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.handler.HandlerContext;
 import selaras.client.handler.HandlerSlots;
 import selaras.client.handler.HandlerThreads;
@@ -35,6 +36,9 @@ final class QueueWorkers {
   private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
+  /** An application's handler, as a worker calls it and as operators know it. */
+  record Labelled(ConsumerLabel label, Worker.Handler handler) {}
+
   QueueWorkers(ClientParts parts, Messaging messaging, JobClient jobs) {
     this.jobs = jobs;
     this.parts = parts;
@@ -53,14 +57,12 @@ final class QueueWorkers {
   <T> Subscription listenInTransaction(
       String queue, int threads, Type type, QueueTransaction.Handler<T> handler) {
     Objects.requireNonNull(handler, "handler");
-    return this.<T>workInTransaction(
-        queue,
-        threads,
-        type,
+    QueueTransaction.Work<T> work =
         (message, job, transaction) -> {
           handler.handle(message, transaction);
           return null;
-        });
+        };
+    return start(queue, "", threads, labelled(handler, transacted(type, work).handler()));
   }
 
   <T> Subscription workInTransaction(
@@ -73,51 +75,68 @@ final class QueueWorkers {
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
-  <T> Worker.Handler listening(Type type, MessageHandler<T> handler) {
+  <T> Labelled listening(Type type, MessageHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return (message, run) ->
-        jobs.interceptors()
-            .around(
-                message,
-                run::logInContext,
-                () -> {
-                  handler.handle((T) argument(message, type));
-                  return null;
-                });
+    return labelled(
+        handler,
+        (message, run) ->
+            jobs.interceptors()
+                .around(
+                    message,
+                    run::logInContext,
+                    () -> {
+                      handler.handle((T) argument(message, type));
+                      return null;
+                    }));
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
-  <T> Worker.Handler working(Type type, JobHandler<T> handler) {
+  <T> Labelled working(Type type, JobHandler<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return (message, run) -> {
-      JobDelivery job = new JobDelivery(jobs, message);
-      job.run(run::logInContext, () -> handler.handle((T) argument(message, type), job));
-    };
+    return labelled(
+        handler,
+        (message, run) -> {
+          JobDelivery job = new JobDelivery(jobs, message);
+          job.run(run::logInContext, () -> handler.handle((T) argument(message, type), job));
+        });
   }
 
   @SuppressWarnings("unchecked") // the caller names the type
-  <T> Worker.Handler transacted(Type type, QueueTransaction.Work<T> handler) {
+  <T> Labelled transacted(Type type, QueueTransaction.Work<T> handler) {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(handler, "handler");
-    return (message, run) ->
-        new QueueTransaction(parts, messaging.transactions(), jobs, true)
-            .handle(handler, () -> (T) argument(message, type), message, run);
+    return labelled(
+        handler,
+        (message, run) ->
+            new QueueTransaction(parts, messaging.transactions(), jobs, true)
+                .handle(handler, () -> (T) argument(message, type), message, run));
   }
 
-  private Subscription start(String queue, String selector, int threads, Worker.Handler handler) {
+  private Labelled labelled(Object own, Worker.Handler handler) {
+    ConsumerLabel label =
+        own instanceof ConsumerLabel.Source source
+            ? source.label()
+            : jobs.container()
+                .application()
+                .map(it -> ConsumerLabel.ofClass(it, own.getClass()))
+                .orElse(ConsumerLabel.NONE);
+    return new Labelled(label, handler);
+  }
+
+  private Subscription start(String queue, String selector, int threads, Labelled its) {
     if (threads < 1) {
       throw new IllegalArgumentException("threads: " + threads + "; there has to be one");
     }
     ClientParts.checkName("queue", queue);
     return start(
         newWorker(
-            messaging.workerSource(queue).withSelector(selector),
+            messaging.workerSource(queue, its.label()).withSelector(selector),
             threads,
             new RunningHandlers(queue, () -> threads),
             onEnd -> new HandlerThreads(threads, parts.workers(), onEnd),
-            inCallersContext(handler)));
+            inCallersContext(its.handler())));
   }
 
   /** Returns a handler that runs with the class loader and the container context of this thread. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.handler.HandlerPool;
 import selaras.client.handler.RunningHandlers;
 import selaras.client.job.JobHandler;
@@ -105,8 +106,8 @@ public final class WorkerPool implements Subscription {
     return add(queue, share, workers.transacted(type, handler));
   }
 
-  private Subscription add(String queue, PoolShare share, Worker.Handler handler) {
-    Worker worker = join(queue, share, workers.inCallersContext(handler));
+  private Subscription add(String queue, PoolShare share, QueueWorkers.Labelled its) {
+    Worker worker = join(queue, share, its.label(), workers.inCallersContext(its.handler()));
     Subscription subscription = workers.start(worker);
     worker.loop().checkQueueLater();
     unfinished.put(worker, subscription);
@@ -126,7 +127,8 @@ public final class WorkerPool implements Subscription {
     return isClosed;
   }
 
-  private synchronized Worker join(String queue, PoolShare share, Worker.Handler handler) {
+  private synchronized Worker join(
+      String queue, PoolShare share, ConsumerLabel label, Worker.Handler handler) {
     ClientParts.checkName("queue", queue);
     if (isClosed) {
       throw new IllegalStateException("the pool is closed");
@@ -135,16 +137,17 @@ public final class WorkerPool implements Subscription {
     } else if (members.size() == SharedCredit.MAX_QUEUES) {
       throw new IllegalStateException("a pool is limited to " + members.size() + " queues");
     }
-    Worker worker = newWorker(queue, share, handler);
+    Worker worker = newWorker(queue, share, label, handler);
     members.put(queue, new Member(share, worker));
     return worker;
   }
 
-  private Worker newWorker(String queue, PoolShare share, Worker.Handler handler) {
+  private Worker newWorker(
+      String queue, PoolShare share, ConsumerLabel label, Worker.Handler handler) {
     int limit = Math.min(share.concurrency(), concurrency);
     MessageSource source =
         messaging
-            .workerSource(queue)
+            .workerSource(queue, label)
             .subscribed(() -> credit.join(queue, share.priority(), share.weight()));
     var running =
         new RunningHandlers(queue, () -> Math.min(limit, concurrency - stuckBeside(queue)));

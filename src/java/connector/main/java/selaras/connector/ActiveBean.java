@@ -11,7 +11,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import selaras.client.Selaras;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.messaging.MessageSource;
+import selaras.connector.health.BeanLabel;
 
 /**
  * A message-driven bean from its activation to its deactivation. It keeps the feed of the bean
@@ -26,6 +28,7 @@ final class ActiveBean {
   private final MessageEndpointFactory factory;
   private final BeanProperties properties;
   private final Feed feed;
+  private final ConsumerLabel label;
 
   /** Not a monitor, since it is held during calls, and the container may have virtual threads. */
   private final Lock lock = new ReentrantLock();
@@ -45,6 +48,7 @@ final class ActiveBean {
     this.factory = factory;
     this.properties = properties;
     this.feed = properties.feed(factory);
+    this.label = BeanLabel.of(factory.getEndpointClass());
     properties.validate();
   }
 
@@ -78,7 +82,7 @@ final class ActiveBean {
     BeanDeclarations declared = BeanDeclarations.of(properties);
     (open.method().returnsResult() ? declared.forJobs() : declared).declare(client, open.queue());
     ActivationSettings settings = ActivationSettings.of(properties, open.queue());
-    MessageSource queue = connections.queue(settings, token, authority);
+    MessageSource queue = connections.queue(settings, label, token, authority);
     consumer =
         new QueueConsumer(
             adapter.context(),

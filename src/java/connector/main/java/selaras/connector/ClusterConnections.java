@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.http.Authority;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.HttpTransport;
@@ -70,7 +71,10 @@ final class ClusterConnections implements AutoCloseable {
    * @param authority the file with the certificate authority of the nodes
    */
   MessageSource queue(
-      ActivationSettings settings, Optional<String> token, Optional<Path> authority) {
+      ActivationSettings settings,
+      ConsumerLabel bean,
+      Optional<String> token,
+      Optional<Path> authority) {
     Transport transport = to(settings.nodes(), token, authority);
     SharedSubscription subscription =
         subscriptions.computeIfAbsent(
@@ -82,7 +86,7 @@ final class ClusterConnections implements AutoCloseable {
             settings.queue(),
             settings.visibility(),
             settings.requestTimeout())
-        .named()
+        .named(bean)
         .subscribed(subscription::newSeat);
   }
 

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.http.Answer;
 import selaras.client.messaging.MessageLease;
 import selaras.client.messaging.MessageSource;
@@ -176,7 +177,7 @@ class HttpQueueIT {
   }
 
   private MessageSource source(ActivationSettings settings) {
-    return connections.queue(settings, Optional.empty(), Optional.empty());
+    return connections.queue(settings, ConsumerLabel.NONE, Optional.empty(), Optional.empty());
   }
 
   private static ActivationSettings settings(int... ports) {

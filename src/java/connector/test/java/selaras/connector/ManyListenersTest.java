@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.handler.ConsumerLabel;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.testing.Eventually;
 
@@ -110,7 +111,7 @@ final class ManyListenersTest {
         container,
         container,
         BeanMethod.of(container),
-        connections.queue(settings, Optional.empty(), Optional.empty()),
+        connections.queue(settings, ConsumerLabel.NONE, Optional.empty(), Optional.empty()),
         connections.transactions(nodes, Optional.empty(), Optional.empty(), LONG),
         settings);
   }

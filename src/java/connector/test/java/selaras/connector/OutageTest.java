@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import selaras.client.handler.ConsumerLabel;
 import selaras.testing.Eventually;
 
 /** Tests a bean whose only node refuses its calls. */
@@ -109,7 +110,7 @@ class OutageTest {
             container,
             container,
             BeanMethod.of(container),
-            connections.queue(settings, Optional.empty(), Optional.empty()),
+            connections.queue(settings, ConsumerLabel.NONE, Optional.empty(), Optional.empty()),
             connections.transactions(
                 settings.nodes(), Optional.empty(), Optional.empty(), settings.requestTimeout()),
             settings);

@@ -11,8 +11,12 @@ import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
+import org.springframework.jms.listener.SubscriptionNameProvider;
 import org.springframework.jms.listener.adapter.AbstractAdaptableMessageListener;
+import selaras.client.Selaras;
+import selaras.client.handler.ConsumerLabel;
 import selaras.jms.SelarasConnectionFactory;
+import selaras.jms.destination.Destinations;
 import selaras.jms.session.PolledListener;
 
 /**
@@ -52,6 +56,24 @@ final class JmsListenerSupervision implements SmartLifecycle {
       listeners.add(listener);
       polling.setMessageListener(new Supervised(method, listener));
       keepLastMessage(polling);
+      label(polling, method);
+    }
+  }
+
+  /** Spring derives the default name of a subscription from the method's class and name. */
+  private void label(DefaultMessageListenerContainer container, Object listener) {
+    String name = container.getDestinationName();
+    if (name != null && listener instanceof SubscriptionNameProvider method) {
+      var label =
+          new ConsumerLabel(
+              context.getEnvironment().getProperty("spring.application.name", ""),
+              method.getSubscriptionName().replaceFirst(".*[.$](?=[^.]+\\.[^.]+$)", ""));
+      String destination =
+          (container.isPubSubDomain() ? Destinations.topic(name) : Destinations.queue(name))
+              .toString();
+      context
+          .getBeanProvider(Selaras.class)
+          .ifUnique(it -> it.messaging().labelListener(destination, label));
     }
   }
 

@@ -23,6 +23,8 @@ import selaras.client.Selaras;
 import selaras.client.Subscription;
 import selaras.client.exceptions.SelarasException;
 import selaras.client.exceptions.UnavailableException;
+import selaras.client.handler.ConsumerLabel;
+import selaras.client.job.JobHandler;
 import selaras.client.job.RunningJob;
 import selaras.client.queue.PoolShare;
 
@@ -107,7 +109,7 @@ final class WorkerMethod {
   }
 
   /** Makes the declarations and then consumes. In an outage, both happen in the background. */
-  void start(Selaras selaras, WorkerLayout layout, boolean isOutageKnown) {
+  void start(Selaras selaras, String application, WorkerLayout layout, boolean isOutageKnown) {
     Object target = bean.get();
     // the method of the proxy, so that transactions and other aspects apply
     Method callable = AopUtils.selectInvocableMethod(method, target.getClass());
@@ -118,11 +120,11 @@ final class WorkerMethod {
     if (isAsync) {
       AsyncCall.install(target);
     }
-    Runnable consume =
-        () ->
-            subscription =
-                layout.start(
-                    queue, share, type, (message, job) -> handle(target, callable, message, job));
+    var handler =
+        new LabelledHandler(
+            new ConsumerLabel(application, toString()),
+            (message, job) -> handle(target, callable, message, job));
+    Runnable consume = () -> subscription = layout.start(queue, share, type, handler);
     if (!isOutageKnown && tryToDeclare(selaras)) {
       consume.run();
     } else {
@@ -134,6 +136,14 @@ final class WorkerMethod {
               .defer(
                   (isTopic, name) -> isTopic && name.equals(topic),
                   () -> startLate(selaras, consume));
+    }
+  }
+
+  private record LabelledHandler(ConsumerLabel label, JobHandler<Object> target)
+      implements JobHandler<Object>, ConsumerLabel.Source {
+    @Override
+    public Object handle(Object message, RunningJob job) throws Exception {
+      return target.handle(message, job);
     }
   }
 

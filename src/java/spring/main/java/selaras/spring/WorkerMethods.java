@@ -22,6 +22,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
 import selaras.client.Selaras;
 
 /**
@@ -145,7 +146,9 @@ final class WorkerMethods
   /** Only the first worker that meets an outage delays the application's start. */
   private void start(WorkerMethod worker) {
     if (layout.runs(worker.queue())) {
-      worker.start(beans.getBean(Selaras.class), layout, !waiting().isEmpty());
+      String application =
+          beans.getBean(Environment.class).getProperty("spring.application.name", "");
+      worker.start(beans.getBean(Selaras.class), application, layout, !waiting().isEmpty());
     }
   }
 

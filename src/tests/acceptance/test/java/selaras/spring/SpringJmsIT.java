@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -83,6 +84,28 @@ final class SpringJmsIT {
               assertThat(jms.destination(name + "-out").receive(String.class))
                   .hasValue("1 rice for Bob");
             });
+  }
+
+  static class Packer {
+    @QueueWorker(queue = "${name}")
+    void pack(String order) {}
+  }
+
+  @Test
+  void listenerAndWorker_areNamedAfterTheirApplicationAndMethod() {
+    application
+        .withPropertyValues("spring.application.name=shop")
+        .withUserConfiguration(Desk.class, Packer.class)
+        .run(
+            context -> {
+              for (String label : List.of("shop:Desk.answer@", "shop:Packer.pack@")) {
+                Eventually.holds(label, () -> consumers().contains(label));
+              }
+            });
+  }
+
+  private String consumers() {
+    return TestCluster.shared().api().get(1, "/queues/" + name + "/consumers").text();
   }
 
   static class FailsAfterSending {

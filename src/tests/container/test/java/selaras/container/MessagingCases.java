@@ -242,6 +242,22 @@ abstract class MessagingCases extends InjectedClientCases {
   }
 
   @Test
+  void beanAndInjectedWorker_areNamedAfterTheApplication() {
+    var worker = selaras.listen("named", 1, String.class, text -> {});
+    try (worker;
+        Client http = ClientBuilder.newClient()) {
+      Eventually.holds(
+          "the bean",
+          WAIT,
+          () -> get(http, "/queues/deposits/consumers").contains("\"bank:Deposits@"));
+      Eventually.holds(
+          "the worker",
+          WAIT,
+          () -> get(http, "/queues/named/consumers").contains("\"bank:MessagingCases@"));
+    }
+  }
+
+  @Test
   void bean_withARateLimitAndASchedule_hasDeclaredThem_andCanHoldItsQueue() {
     try (Client http = ClientBuilder.newClient()) {
       Eventually.holds(

@@ -28,6 +28,7 @@ import selaras.cli.terminal.ExitStatus;
 import selaras.cli.terminal.JsonFields;
 import selaras.cli.terminal.Terminal;
 import selaras.cli.terminal.ValueFormat;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.http.Answer;
 import selaras.client.messaging.ConsumeLoop;
 import selaras.client.messaging.Handover;
@@ -110,7 +111,9 @@ final class ReceiveCommand implements Callable<Integer>, Recipient {
     MessageSource source =
         cluster.messages(queue, options.lease(), this::onPoll).withSelector(selector.checked());
     program = new MessageProgram(terminal, cluster.options(), queue, command, options.grace());
-    loop = new ConsumeLoop(command.isEmpty() ? source : source.named(), settings, this);
+    loop =
+        new ConsumeLoop(
+            command.isEmpty() ? source : source.named(ConsumerLabel.NONE), settings, this);
     Signals.onEnding(this::onSignal);
     Signals.on("USR1", program::signal);
     lastWork = System.nanoTime();

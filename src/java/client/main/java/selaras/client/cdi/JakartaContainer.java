@@ -8,6 +8,8 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import selaras.client.handler.HandlerContext;
 import selaras.client.handler.HostContainer;
 
@@ -31,6 +33,16 @@ final class JakartaContainer implements HostContainer {
   public HandlerContext captureContext() {
     HandlerContext application = ContextSnapshot.ofCaller();
     return task -> application.execute(() -> runAsRequest(task));
+  }
+
+  @Override
+  @SuppressWarnings("BanJNDI") // the name is a constant
+  public Optional<String> application() {
+    try {
+      return Optional.of(InitialContext.doLookup("java:app/AppName"));
+    } catch (NamingException withoutJndi) {
+      return Optional.of("");
+    }
   }
 
   /** Gives each call its own request scope, as for a message-driven bean. */

@@ -1,5 +1,7 @@
 package selaras.client.handler;
 
+import java.util.Optional;
+
 /** The application server in which a client runs. Implementations are thread-safe. */
 public interface HostContainer {
   /** Stands in for the container of a standalone application. */
@@ -8,6 +10,14 @@ public interface HostContainer {
   /** Returns the calling thread's context, in which the handler that it registers will run. */
   default HandlerContext captureContext() {
     return HandlerContext.NONE;
+  }
+
+  /**
+   * Returns the name of the calling thread's application, which is an empty text if it is unknown.
+   * Without a container there is none, and consumers are named after their process only.
+   */
+  default Optional<String> application() {
+    return Optional.empty();
   }
 
   /** Called before messages or jobs are stored regardless of the caller's transaction. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
@@ -26,11 +27,13 @@ public final class Heartbeats {
   /** Less than the silence after which a program counts as dead, so that another call follows. */
   private static final CallTimeouts TIMEOUTS = CallTimeouts.of(Duration.ofSeconds(3));
 
+  private static final AtomicLong CONSUMERS = new AtomicLong();
+
   private final Transport transport;
   private final DelayedTasks delayedTasks;
   private final boolean allowsTakeover;
-  private final String program = ProcessName.OWN + "#" + UUID.randomUUID();
-  private final AtomicLong consumers = new AtomicLong();
+  private final String shownName;
+  private final String program;
 
   /** The numbers of held messages and turns, of each queue whose next heartbeat is scheduled. */
   private final Map<String, Integer> held = new ConcurrentHashMap<>();
@@ -39,15 +42,27 @@ public final class Heartbeats {
    * @param allowsTakeover whether a successor may have the messages before their leases end, if
    *     this program falls silent. Its handlers then cannot rely on their leases
    */
-  public Heartbeats(Transport transport, DelayedTasks delayedTasks, boolean allowsTakeover) {
+  public Heartbeats(
+      Transport transport, DelayedTasks delayedTasks, boolean allowsTakeover, ConsumerLabel label) {
+    this.shownName = ProcessName.of(label);
+    this.program = shownName + "#" + UUID.randomUUID();
     this.transport = transport;
     this.delayedTasks = delayedTasks;
     this.allowsTakeover = allowsTakeover;
   }
 
-  /** Returns the name of a new consumer of this program. */
-  String newConsumer() {
-    return program + "/" + consumers.incrementAndGet();
+  /** Returns a number that no other consumer in this process has. */
+  static long newConsumer() {
+    return CONSUMERS.incrementAndGet();
+  }
+
+  String nameOf(long consumer) {
+    return program + "/" + consumer;
+  }
+
+  /** Returns the name by which operators know this program. */
+  String shownName() {
+    return shownName;
   }
 
   /** Returns a poll that names a consumer. */

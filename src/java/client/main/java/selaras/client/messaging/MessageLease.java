@@ -344,7 +344,7 @@ public final class MessageLease extends QueuedMessage {
     JsonObject body = new JsonObject();
     if (!cause.error().isEmpty()) {
       body.addProperty("error", FailureText.truncated(cause.error()));
-      jobId().ifPresent(any -> body.addProperty("worker", ProcessName.OWN));
+      jobId().ifPresent(any -> body.addProperty("worker", source.shownName()));
     }
     if (jobId().isPresent() && !cause.stackTrace().isEmpty()) {
       body.addProperty("stack_trace", cause.stackTrace());

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
@@ -178,8 +179,15 @@ public final class MessageSource {
   }
 
   /** Does the same for a consumer that is a program of its own, and relies on its leases. */
-  public MessageSource named() {
-    return named(new Heartbeats(transport, delayedTasks, false), Optional.empty());
+  public MessageSource named(ConsumerLabel label) {
+    return named(new Heartbeats(transport, delayedTasks, false, label), Optional.empty());
+  }
+
+  /** Returns the name by which operators know its consumer. */
+  String shownName() {
+    return consumer
+        .map(NamedConsumer::shownName)
+        .orElseGet(() -> ProcessName.of(ConsumerLabel.NONE));
   }
 
   /**

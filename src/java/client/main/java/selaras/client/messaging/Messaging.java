@@ -1,9 +1,12 @@
 package selaras.client.messaging;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import selaras.client.handler.ConsumerLabel;
 import selaras.client.handler.HandlerRegistry;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
@@ -30,8 +33,9 @@ public final class Messaging {
   private final Duration timeout;
   private final MessageSender sender;
   private final TransactionalQueues transactions;
-  private final Heartbeats ofWorkers;
-  private final Heartbeats ofSessions;
+  private final Map<ConsumerLabel, Heartbeats> ofWorkers = new ConcurrentHashMap<>();
+  private final Map<ConsumerLabel, Heartbeats> ofSessions = new ConcurrentHashMap<>();
+  private final Map<String, ConsumerLabel> listeners = new ConcurrentHashMap<>();
   private final Dependents dependents;
   private final SharedSubscription subscription;
   private final HandlerRegistry handlers = new HandlerRegistry();
@@ -54,9 +58,6 @@ public final class Messaging {
     this.timeout = timeout;
     this.dependents = new Dependents(delayedTasks.executor());
     this.subscription = new SharedSubscription(transport, delayedTasks, clock);
-    this.ofWorkers = new Heartbeats(transport, delayedTasks, false);
-    this.ofSessions =
-        new Heartbeats(transport, delayedTasks, lease.compareTo(LONGEST_LEASE_WITH_TAKEOVER) <= 0);
     this.transactions = new TransactionalQueues(transport, delayedTasks, timeout.dividedBy(3));
     this.sender = new MessageSender(transport, delayedTasks, CallTimeouts.of(timeout));
   }
@@ -96,22 +97,43 @@ public final class Messaging {
   }
 
   /** Returns a new source for handlers that work in parallel, and rely on their leases. */
-  public MessageSource workerSource(String queue) {
-    return source(queue).named(ofWorkers, Optional.empty());
+  public MessageSource workerSource(String queue, ConsumerLabel label) {
+    Heartbeats program = ofWorkers.computeIfAbsent(label, it -> newProgram(false, it));
+    return source(queue).named(program, Optional.empty());
   }
 
   /**
    * Returns a new source for a consumer of Jakarta Messaging, which knows no leases.
    *
+   * @param destination the text of the queue or topic that the application has asked for
    * @param session empty if the messages are handled in parallel
    */
-  public MessageSource sessionSource(String queue, Optional<SerialConsumer> session) {
-    return source(queue).named(ofSessions, session);
+  public MessageSource sessionSource(
+      String queue, String destination, Optional<SerialConsumer> session) {
+    boolean allowsTakeover = lease.compareTo(LONGEST_LEASE_WITH_TAKEOVER) <= 0;
+    ConsumerLabel label = listeners.getOrDefault(destination, ConsumerLabel.NONE);
+    Heartbeats program = ofSessions.computeIfAbsent(label, it -> newProgram(allowsTakeover, it));
+    return source(queue).named(program, session);
+  }
+
+  private Heartbeats newProgram(boolean allowsTakeover, ConsumerLabel label) {
+    return new Heartbeats(transport, delayedTasks, allowsTakeover, label);
+  }
+
+  /**
+   * Names the future consumers of a destination after a framework's listener. Those of several
+   * listeners cannot be told apart, and are named after their application.
+   */
+  public void labelListener(String destination, ConsumerLabel label) {
+    listeners.merge(
+        destination,
+        label,
+        (known, it) -> known.equals(it) ? it : new ConsumerLabel(it.application(), ""));
   }
 
   /** Returns what the consumers of one session share. */
   public SerialConsumer newSerialConsumer() {
-    return new SerialConsumer(ofSessions.newConsumer());
+    return new SerialConsumer();
   }
 
   /** Returns the calls of transactions. */

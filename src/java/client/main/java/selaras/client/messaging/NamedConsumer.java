@@ -38,7 +38,11 @@ final class NamedConsumer {
     this.heartbeats = heartbeats;
     this.queue = queue;
     this.serial = serial;
-    this.name = serial.map(it -> it.name).orElseGet(heartbeats::newConsumer);
+    this.name = heartbeats.nameOf(serial.map(it -> it.number).orElseGet(Heartbeats::newConsumer));
+  }
+
+  String shownName() {
+    return heartbeats.shownName();
   }
 
   /** Returns a poll that names it. */

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * It may hold several messages of a group. Safe for use by many threads.
  */
 public final class SerialConsumer {
-  final String name;
+  final long number = Heartbeats.newConsumer();
 
   /** The ids of the messages that it holds, in their order. */
   private final Map<Group, Deque<String>> held = new HashMap<>();
@@ -23,9 +23,7 @@ public final class SerialConsumer {
 
   private record Group(String queue, String key) {}
 
-  SerialConsumer(String name) {
-    this.name = name;
-  }
+  SerialConsumer() {}
 
   /** Returns the id of the last message that it holds of each group in a queue. */
   synchronized JsonArray behind(String queue) {

@@ -1,2 +1,5 @@
-/** Reports message-driven beans that are stuck to MicroProfile Health. This package is internal. */
+/**
+ * Tells operators about message-driven beans: their names, their failures, and which are stuck.
+ * This package is internal.
+ */
 package selaras.connector.health;

@@ -43,7 +43,9 @@ final class SelarasConsumer implements QueueReceiver, TopicSubscriber, CheckingC
     this.running = new RunningHandlers(queue.name(), () -> 1);
     Messaging messaging = session.messaging();
     MessageSource source =
-        messaging.sessionSource(queue.name(), session.serial()).withSelector(queue.selector());
+        messaging
+            .sessionSource(queue.name(), terms.destination().toString(), session.serial())
+            .withSelector(queue.selector());
     String name = "consumer of " + terms.destination();
     this.inbox =
         new Inbox(

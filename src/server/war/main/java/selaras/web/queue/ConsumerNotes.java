@@ -59,7 +59,8 @@ public class ConsumerNotes {
             .map(it -> new Member(it.name(), queues.get(it).mark(), it.priority(), it.weight()))
             .toList();
     if (!members.isEmpty()) {
-      String name = queues.values().iterator().next().label();
+      // a pool has many handlers, so it is named after their application
+      String name = queues.values().iterator().next().label().replaceFirst(":[^:@]*@", "@");
       String address = call.request().getRemoteAddr();
       pools.note(
           new PoolDescription(number, name, call.principal(), address, concurrency, members));
