@@ -137,6 +137,20 @@ tests:
           - {labels: '{alertname="SelarasRedisLacksReplicas"}', value: 1}
           - {labels: '{alertname="SelarasRedisAtRisk"}', value: 1}
 
+  - name: recent discards alert from their first sample, and old ones do not
+    interval: 15s
+    input_series:
+      - {series: 'selaras_queue_last_discard_seconds{queue="events",cause="ttl"}', values: 5+15x8}
+      - {series: 'selaras_queue_last_discard_seconds{queue="old",cause="retention"}', values: 900+15x8}
+      - {series: 'selaras_queue_last_discard_seconds{queue="prices",cause="dropped"}', values: 5+15x8}
+      - {series: 'selaras_topic_last_discard_seconds{topic="orders",cause="no_subscription"}', values: 5+15x8}
+    promql_expr_test:
+      - expr: count by (alertname, queue, topic) (ALERTS{alertstate="firing",alertname=~"SelarasMessages.*"})
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="SelarasMessagesExpired",queue="events"}', value: 1}
+          - {labels: '{alertname="SelarasMessagesUnrouted",topic="orders"}', value: 1}
+
   - name: a small disk of Redis is one alert
     interval: 15s
     input_series:

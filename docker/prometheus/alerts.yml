@@ -233,6 +233,23 @@ groups:
           summary: "{{ or $labels.queue `a queue not shown by itself` }} is full, and drops its oldest messages"
           description: Consume the queue faster, or raise its depth_max. See docs/programming/topics.md#when-a-queue-is-full.
 
+      - alert: SelarasMessagesExpired
+        expr: >-
+          min by (job, cluster, namespace, env, queue, cause) (selaras_queue_last_discard_seconds{cause=~"ttl|retention"}) < 300
+        keep_firing_for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "the queue {{ $labels.queue }} discards expired messages ({{ $labels.cause }})"
+          description: Set dead_letter_expired on the queue to keep them. See docs/operating/troubleshooting.md#messages-are-missing.
+
+      - alert: SelarasMessagesUnrouted
+        expr: min by (job, cluster, namespace, env, topic, cause) (selaras_topic_last_discard_seconds) < 300
+        keep_firing_for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "the topic {{ $labels.topic }} discards messages ({{ $labels.cause }})"
+          description: Subscribe a queue, or create the subscribed queue again. See docs/operating/troubleshooting.md#messages-are-missing.
+
       - alert: SelarasSubscriptionBlocked
         expr: max by (job, cluster, namespace, env, topic, queue) (selaras_topic_blocked_seconds) > 60
         for: 1m

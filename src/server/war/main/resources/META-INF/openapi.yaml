@@ -1090,6 +1090,29 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+  /queues/discards:
+    get:
+      tags: [queue]
+      operationId: listDiscards
+      summary: List the queues and topics that have discarded messages in the last hour
+      description: For the role reader.
+      responses:
+        "200":
+          description: One entry for each name and cause
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [success, age_ms, discards]
+                properties:
+                  success: {$ref: "#/components/schemas/Success"}
+                  age_ms: {type: integer, format: int64, description: the age of these figures}
+                  discards: {type: array, items: {$ref: "#/components/schemas/Discard"}}
+              example: {success: true, age_ms: 120, discards: [{topic: orders, cause: no_subscription, count: 2, latest_ago_ms: 4000,
+                detail: "The topic orders has discarded 2 messages because it had no subscriptions. Check the topic's name, and subscribe a queue before you publish."}]}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
   /queues/pools:
     get:
       tags: [queue]
@@ -1601,6 +1624,7 @@ paths:
         - {name: after, in: query, description: the last name of the previous page, schema: {type: string}}
         - {name: contains, in: query, description: "lists only queues with this text in their name, ignoring case", schema: {type: string}}
         - {name: order, in: query, description: "attention: queues that need attention come first, and pages need skip instead of after", schema: {type: string, enum: [name, attention], default: name}}
+        - {name: awaited, in: query, description: "with order=attention, also lists the queues that do not exist yet, but that a consumer has asked for in the last 90 seconds", schema: {type: boolean, default: false}}
         - {name: skip, in: query, description: the number of queues to leave out at the start, schema: {type: integer, minimum: 0, default: 0}}
       responses:
         "200":
@@ -4353,6 +4377,7 @@ components:
         limit_warning: {type: string, description: says that a limit of the definition is more than Redis memory can hold}
         depth_max: {type: integer}
         published: {type: integer, format: int64, description: messages since the topic was created}
+        discards: {type: array, description: "what it has discarded, by cause; omitted if nothing", items: {$ref: "#/components/schemas/Discard"}}
         subscriptions: {type: array, items: {$ref: "#/components/schemas/Subscribed"}}
         unsubscribed: {type: boolean, description: "present if the topic has no subscriptions, not even ones that the caller may not see; omitted in lists"}
         leaving: {type: array, description: queues that were unsubscribed and are too full for their last messages, items: {$ref: "#/components/schemas/Subscribed"}}
@@ -4485,6 +4510,17 @@ components:
         returned: {type: integer, description: the number of messages that a nack of a poll_id has returned}
         cancel_requested: {type: boolean, description: "after an extension: the handler should stop"}
         results: {$ref: "#/components/schemas/Results"}
+    Discard:
+      type: object
+      description: Messages that were removed unhandled, without a request to do so. Those that 0.10 nodes removed are not counted.
+      required: [cause, count, latest_ago_ms, detail]
+      properties:
+        queue: {type: string, description: only from /queues/discards}
+        topic: {type: string, description: only from /queues/discards}
+        cause: {type: string, enum: [ttl, retention, dropped, no_subscription, no_queue]}
+        count: {type: integer, format: int64, description: "all messages with this cause; for a topic that does not exist, those since the node started"}
+        latest_ago_ms: {type: integer, format: int64}
+        detail: {type: string, description: "what has happened, and which setting would keep the messages"}
     QueueStats:
       type: object
       required: [queue, depth, in_flight, delayed, waiting, dead, oldest_age_ms, produced, delivered, acknowledged]
@@ -4503,6 +4539,7 @@ components:
         acknowledged: {type: integer, format: int64}
         expired: {type: integer, format: int64, description: messages removed at the end of their time to live or their retention}
         dropped: {type: integer, format: int64, description: messages removed to make room for the copies of a topic}
+        discards: {type: array, description: "what it has discarded, by cause; omitted if nothing", items: {$ref: "#/components/schemas/Discard"}}
         cancelled: {type: integer, format: int64, description: "messages that were cancelled or replaced; omitted if there are none"}
         paused: {type: boolean, description: omitted unless the queue is paused}
         held_ms: {type: integer, format: int64, description: "for how long the queue is still held; omitted if it is not"}
@@ -4949,6 +4986,7 @@ components:
                 properties:
                   queue: {type: string}
                   no_consumer: {type: boolean, description: "only with order=attention: work is waiting, and nobody consumes it"}
+                  awaited: {type: boolean, description: "only with awaited=true: the queue does not exist yet"}
     CacheConsistency: {type: string, enum: [default, strict], default: default, description: "strict: linearizable; a write returns when every other copy is gone"}
     Entries:
       type: object

@@ -3,6 +3,7 @@
  * queue or the join that tells more. One that stops calls also has a headline, and one that stands for several has their amount.
  */
 
+import { describeDiscard } from './discards.js';
 import { ofDamage } from './damage.js';
 import { ofSlowDisks } from './disks.js';
 import { obstacleOf } from './job-words.js';
@@ -166,8 +167,10 @@ export function stateOfServer({ role, vote }) {
   return vote && (role === 'master' || role === 'replica') ? 'ready' : 'not_ready';
 }
 
-function ofSurvey({ troubled = [], blocked_topics: topics = [], late_schedules: schedules = [], schedules_unavailable: unread, omitted = {} }) {
+function ofSurvey({ troubled = [], discards = [], blocked_topics: topics = [], late_schedules: schedules = [], schedules_unavailable: unread, omitted = {} }) {
   return [
+    ...discards.map((it) => ({ text: describeDiscard(it), queue: it.queue })),
+    ...ofOmitted(omitted.discards, 'discard warning'),
     ...topics.map(({ topic, queue, backlog }) =>
       ({ text: `The topic ${topic} cannot deliver ${count(backlog, 'message', 'messages')} to the queue ${queue}.`, queue })),
     ...ofOmitted(omitted.blocked_topics, 'topic'),

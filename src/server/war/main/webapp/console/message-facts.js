@@ -3,6 +3,8 @@
  * past in properties.
  */
 
+import { classOfSerialized } from './java-class.js';
+
 export function propertiesOf(message) {
   return Object.entries(message.properties ?? {}).map(([name, typed]) => {
     const value = typed.value ?? typed;
@@ -12,6 +14,12 @@ export function propertiesOf(message) {
 
 function property(message, name) {
   return propertiesOf(message).find(([its]) => its === name)?.[1];
+}
+
+/** The class of the object in a JMS ObjectMessage, if it is one. */
+export function objectClassOf(message) {
+  const isObject = property(message, 'JMS_SelarasBody') === 'object' && typeof message.message === 'string';
+  return isObject ? classOfSerialized(message.message) : undefined;
 }
 
 /** The queue in which it has failed, if it has moved from there. */

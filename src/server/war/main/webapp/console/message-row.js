@@ -2,7 +2,7 @@
 
 import { action, cell, jsonBox, row, rowHead, showPairs, textBox } from './rows.js';
 import { date, duration, el, excerpt, firstLine, number, shortened, write } from './text.js';
-import { errorOf, jobOf, originOf, propertiesOf } from './message-facts.js';
+import { errorOf, jobOf, objectClassOf, originOf, propertiesOf } from './message-facts.js';
 import { DELETE, GIVE_BACK, handleOne, REDRIVE } from './message-actions.js';
 import { linkToJob } from './job-elements.js';
 
@@ -53,7 +53,8 @@ export function updateRow(tr, message, wanted) {
   content.message = message;
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
   put('labels', shortened(labels(message).join(' · ')));
-  put('content', excerpt(JSON.stringify(message.message), wanted));
+  const type = objectClassOf(message);
+  put('content', type ? `ObjectMessage: ${shortened(type)}` : excerpt(JSON.stringify(message.message), wanted));
   put('last-error', errorOf(message) ? `Last error: ${shortened(firstLine(errorOf(message)))}` : '');
   put('state-of span', message.state.replace('_', ' '));
   put('holder', message.state === 'in_flight' ? `with ${message.holder ?? 'an unknown consumer'}` : '');
@@ -87,6 +88,7 @@ function showWhole(tr) {
   const { message } = contents.get(tr);
   if (tr.querySelector('details').open) {
     showPairs(tr.querySelector('.pairs'), [
+      ['Class', objectClassOf(message)],
       ['Body', jsonBox(message.message)],
       ['Last error', textBox(errorOf(message), 'error')],
       ['Properties', textBox(propertiesOf(message).map((pair) => pair.join(' = ')).join('\n'))],

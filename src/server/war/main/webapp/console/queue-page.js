@@ -1,5 +1,6 @@
 /** The page of one queue: its figures, its joins, jobs and messages, its last day and its consumers. */
 
+import { describeDiscard, isRecent } from './discards.js';
 import { call, segment } from './api.js';
 import { action } from './rows.js';
 import { createRow, updateRow } from './queue-row.js';
@@ -37,12 +38,14 @@ function showPresent(queue, section, messages) {
   table.querySelector('tbody').append(row);
   table.hidden = true;
   const limit = document.getElementById('queue-limit');
+  const totals = document.getElementById('queue-totals');
+  const discards = document.getElementById('queue-discards');
   limit.before(table);
   const showAbsence = (why) => {
     write(section.querySelector('.empty'), why);
     section.querySelector('.empty').hidden = why === '';
     table.hidden = why !== '';
-    limit.hidden = table.hidden;
+    [limit, totals, discards].forEach((it) => { it.hidden = table.hidden; });
   };
   poll(INTERVAL_MILLIS, async () => {
     if (await updateRights(queue)) {
@@ -58,9 +61,17 @@ function showPresent(queue, section, messages) {
     updateRow(row, stats);
     messages.showCounts(stats);
     write(limit, `${describeLimit(stats)} ${stats.limit_warning ?? ''} ${describeJobHistory(stats)}`);
+    write(totals, describeTotals(stats));
+    discards.replaceChildren(...(stats.discards ?? []).map((it) => el('p', { className: isRecent(it) ? 'alarming' : '' }, describeDiscard(it))));
     const isMissing = await call('GET', `/queue/${segment(queue)}`).then(() => false, (failure) => failure.status === 404);
-    showAbsence(isMissing ? 'There is no queue with this name now.' : '');
+    showAbsence(isMissing ? 'There is no queue with this name now. Its first message creates it.' : '');
   }, section.querySelector('.trouble'));
+}
+
+function describeTotals({ produced, delivered, acknowledged, expired, dropped, cancelled }) {
+  const ended = Object.entries({ expired, dropped, cancelled }).filter(([, amount]) => amount > 0);
+  const totals = [...Object.entries({ produced, delivered, acknowledged }), ...ended];
+  return `Totals: ${totals.map(([what, amount]) => `${number(amount)} ${what}`).join(' · ')}.`;
 }
 
 function describeJobHistory({ finished_jobs: jobs, job_history_since: since, job_history_truncated: isTruncated }) {

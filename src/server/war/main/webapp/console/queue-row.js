@@ -1,5 +1,6 @@
 /** The row of a queue, with its figures, pause and purge. A number of messages is a link to these messages. */
 
+import { summarizeDiscards } from './discards.js';
 import { call, segment } from './api.js';
 import { addressOfQueue } from './view.js';
 import { attempt } from './journal.js';
@@ -14,6 +15,9 @@ const MANY = 100;
 
 /** Why messages stay in a queue, or nothing while they move on. The manual has a row for each of these. */
 function trouble(queue) {
+  if (queue.awaited) {
+    return 'a consumer is waiting for the first message';
+  }
   if (queue.paused || queue.held_ms > 0) {
     return queue.paused ? 'paused' : `held for ${duration(queue.held_ms)}`;
   }
@@ -58,6 +62,7 @@ export function createRow(queue, refresh) {
     linked('Dead', 'dead', 'dead'),
     figure('In /s', 'in'),
     figure('Out /s', 'out'),
+    figure('Handled', 'handled'),
     ...limitCells(),
     cell('', { className: 'actions' }, toggle, action('Purge…', `Purge ${queue}`, () => purge(queue).then(refresh), 'danger')));
 }
@@ -65,7 +70,7 @@ export function createRow(queue, refresh) {
 /** The API may leave out the figures of an unavailable queue. */
 export function updateRow(tr, queue) {
   const put = (name, text) => write(tr.querySelector(`.${name}`), text);
-  put('why', [isRefusing(queue) && 'refuses messages', trouble(queue), ...slowHandlers(queue)].filter(Boolean).join(' · '));
+  put('why', [isRefusing(queue) && 'refuses messages', summarizeDiscards(queue), trouble(queue), ...slowHandlers(queue)].filter(Boolean).join(' · '));
   writeFigureLink(tr.querySelector('.depth a'), queue.depth, `ready in ${queue.queue}`);
   writeFigureLink(tr.querySelector('.flight a'), queue.in_flight, `in flight in ${queue.queue}`);
   put('back', number(queue.delayed + queue.waiting));
@@ -73,7 +78,10 @@ export function updateRow(tr, queue) {
   writeFigureLink(tr.querySelector('.dead a'), queue.dead, `dead in ${queue.queue}`);
   put('in', number(queue.produced_per_second));
   put('out', number(queue.delivered_per_second));
+  put('handled', queue.produced === undefined ? number(null) : `${number(queue.acknowledged)} of ${number(queue.produced)}`);
   updateLimitCells(tr, queue);
+  tr.classList.toggle('awaited', Boolean(queue.awaited));
+  tr.querySelectorAll('.toggle, .danger').forEach((button) => { button.hidden = Boolean(queue.awaited); });
   tr.querySelector('.dead').classList.toggle('alarming', queue.dead > 0);
   const toggle = tr.querySelector('.toggle');
   const verb = queue.paused || queue.held_ms > 0 ? 'Resume' : 'Pause';

@@ -35,7 +35,7 @@ export function showQueueSums(queues) {
 async function load() {
   const after = pager.after;
   const contains = search.value;
-  const query = queryOf({ order: 'attention', max: PAGE_SIZE, skip: after, contains });
+  const query = queryOf({ order: 'attention', awaited: true, max: PAGE_SIZE, skip: after, contains });
   const { queues, unavailable } = await call('GET', `/queues?${query}`);
   if (queues.length === 0 && after !== '') {
     pager.reset();

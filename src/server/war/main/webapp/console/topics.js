@@ -1,5 +1,6 @@
 /** The topics, page by page, with their subscriptions and the queues that hold them up. */
 
+import { summarizeDiscards } from './discards.js';
 import { call } from './api.js';
 import { cell, lines, row, rowHead, updateChildren } from './rows.js';
 import { count, duration, el, number, write } from './text.js';
@@ -47,7 +48,8 @@ function createRow({ topic }) {
 
 function updateRow(line, topic) {
   const troubles = [...topic.subscriptions, ...topic.leaving ?? []].filter(({ state }) => state !== 'ok');
-  write(line.querySelector('.why'), troubles.map(({ queue, state }) => `${queue} ${TROUBLES[state]}`).join(', '));
+  const obstacles = troubles.map(({ queue, state }) => `${queue} ${TROUBLES[state]}`);
+  write(line.querySelector('.why'), [...obstacles, summarizeDiscards(topic)].filter(Boolean).join(', '));
   lines(line.querySelector('.subscriptions'), topic.subscriptions.map(describe));
   write(line.querySelector('.depth'), number(topic.depth));
   write(line.querySelector('.published'), number(topic.published));

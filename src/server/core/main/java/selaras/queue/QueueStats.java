@@ -2,6 +2,7 @@ package selaras.queue;
 
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import selaras.queue.discard.Discards;
 
 /**
  * The state of a queue, its totals since it was first used, and its rates in the last 10 to 20
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  *     totals have been sampled once
  * @param pacing what holds deliveries back
  * @param running the signs of handlers that are stuck
+ * @param discards the expired and dropped messages that were not kept
  */
 public record QueueStats(
     long depth,
@@ -42,7 +44,8 @@ public record QueueStats(
     double acknowledgedPerSecond,
     Pacing pacing,
     History history,
-    Running running) {
+    Running running,
+    Discards discards) {
   /**
    * The finished jobs that can still be read.
    *
@@ -97,7 +100,24 @@ public record QueueStats(
   /** The statistics of a queue that was never used. */
   public static final QueueStats NONE =
       new QueueStats(
-          0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Pacing.NONE, History.NONE, Running.NONE);
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          Pacing.NONE,
+          History.NONE,
+          Running.NONE,
+          Discards.NONE);
 
   /**
    * Returns the sum of these statistics and those of another partition. The age is the greater one
@@ -121,6 +141,7 @@ public record QueueStats(
         acknowledgedPerSecond + other.acknowledgedPerSecond,
         pacing.plus(other.pacing),
         history.plus(other.history),
-        running.plus(other.running));
+        running.plus(other.running),
+        discards.plus(other.discards));
   }
 }

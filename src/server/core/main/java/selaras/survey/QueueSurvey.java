@@ -15,13 +15,15 @@ import selaras.queue.pool.LivePool;
  *
  * @param stats those of the queues that could be read, sorted by name
  * @param unattended the queues with waiting work and no consumer
+ * @param awaited the queues that consumers ask for, and that do not exist yet
  */
 public record QueueSurvey(
     int partitions,
     Map<String, QueueStats> stats,
     Backlogs.Survey limits,
     List<LivePool> pools,
-    Set<String> unattended) {
+    Set<String> unattended,
+    Set<String> awaited) {
   public Set<QueueTrouble> troublesOf(String queue) {
     return QueueTrouble.of(stats.get(queue), unattended.contains(queue));
   }
@@ -35,7 +37,8 @@ public record QueueSurvey(
 
   /**
    * Puts first the queues that are near a limit, then the troubled ones, and then those that are
-   * paused or have a backlog. Amounts play no part, so that the rows of a list rarely move.
+   * paused, have a backlog or have discarded messages. Amounts play no part, so that the rows of a
+   * list rarely move.
    */
   public List<String> byAttention(List<String> names) {
     Stream<String> nearLimit =
@@ -46,7 +49,10 @@ public record QueueSurvey(
     Stream<String> slow =
         stats.entrySet().stream()
             .filter(
-                it -> it.getValue().pacing().isPaused() || QueueTrouble.hasBacklog(it.getValue()))
+                it ->
+                    it.getValue().pacing().isPaused()
+                        || QueueTrouble.hasBacklog(it.getValue())
+                        || !it.getValue().discards().recent().isEmpty())
             .map(Map.Entry::getKey);
     return Stream.of(nearLimit, troubled(), slow, names.stream())
         .flatMap(it -> it)

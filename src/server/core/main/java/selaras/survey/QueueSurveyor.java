@@ -36,20 +36,29 @@ public record QueueSurveyor(
             .filter(it -> stats.getOrDefault(it.queue(), QueueStats.NONE).inFlight() > 0)
             .toList();
     Optional<List<LivePool>> live = Gaps.allowed().read("pools", () -> pools.live(busy, gaps));
+    Optional<Set<String>> asked =
+        live.flatMap(it -> Gaps.allowed().read("consumers", () -> askedFor(it)));
     Set<String> unattended =
-        live.filter(any -> gaps.reasons().isEmpty())
-            .flatMap(it -> Gaps.allowed().read("consumers", () -> unattended(stats, it)))
+        asked
+            .filter(any -> gaps.reasons().isEmpty())
+            .flatMap(it -> Gaps.allowed().read("webhooks", () -> unattended(stats, it)))
             .orElse(Set.of());
+    Set<String> awaited = new HashSet<>(asked.orElse(Set.of()));
+    all.forEach(it -> awaited.remove(it.queue()));
     return new QueueSurvey(
-        all.size(), stats, backlogs.survey(gaps), live.orElse(List.of()), unattended);
+        all.size(), stats, backlogs.survey(gaps), live.orElse(List.of()), unattended, awaited);
   }
 
-  private Set<String> unattended(Map<String, QueueStats> stats, List<LivePool> live) {
+  private Set<String> askedFor(List<LivePool> live) {
+    Set<String> queues = new HashSet<>(consumers.queuesAskedWithin(PoolDirectory.MAX_SILENCE));
+    live.forEach(pool -> pool.description().queues().forEach(it -> queues.add(it.queue())));
+    return queues;
+  }
+
+  private Set<String> unattended(Map<String, QueueStats> stats, Set<String> asked) {
     Set<String> queues = new HashSet<>(stats.keySet());
-    queues.removeIf(it -> !QueueTrouble.looksUnattended(stats.get(it)));
-    live.forEach(pool -> pool.description().queues().forEach(it -> queues.remove(it.queue())));
+    queues.removeIf(it -> asked.contains(it) || !QueueTrouble.looksUnattended(stats.get(it)));
     if (!queues.isEmpty()) {
-      queues.removeAll(consumers.queuesAskedWithin(PoolDirectory.MAX_SILENCE));
       webhooks.all().forEach(it -> queues.remove(it.queue()));
     }
     return queues;

@@ -13,6 +13,7 @@ import selaras.async.Futures;
 import selaras.async.ReportedFailure;
 import selaras.queue.MessageId;
 import selaras.queue.TopicCopy;
+import selaras.temporary.TemporaryName;
 import selaras.topic.Subscribers.Target;
 import selaras.topic.TopicLog.Pending;
 import selaras.topic.TopicLog.Progress;
@@ -66,6 +67,13 @@ public final class Forwarder {
           pending.subscriptionId(),
           passed == 0 ? Optional.empty() : Optional.of(messages.get(passed - 1)),
           passed == messages.size() ? SubscriptionState.OK : SubscriptionState.FULL);
+    }
+
+    /** A temporary queue is expected to end before its subscription. */
+    Progress withoutQueue() {
+      Progress passed = after(all.size());
+      int discarded = TemporaryName.QUEUE.matches(target.queue()) ? 0 : all.size();
+      return new Progress(passed.subscriptionId(), passed.passed(), passed.state(), discarded);
     }
   }
 
@@ -234,19 +242,19 @@ public final class Forwarder {
     for (int i = 0; i < all.size(); i++) {
       Copies copies = all.get(i);
       try {
-        note(copies.after(doneWith(copies, Futures.await(results.get(i)))));
+        note(progressOf(copies, Futures.await(results.get(i))));
       } catch (RuntimeException e) {
         failed(copies.pending.subscriptionId(), e);
       }
     }
   }
 
-  /** Returns how many copies are done with. Those for a queue that does not exist are dropped. */
-  private int doneWith(Copies copies, OptionalInt stored) {
+  /** The copies for a queue that does not exist go to its fallback, or are discarded. */
+  private Progress progressOf(Copies copies, OptionalInt stored) {
     Optional<String> fallback = copies.target.rule().fallbackQueue();
     if (stored.isEmpty() && fallback.isPresent()) {
       stored = Futures.await(log.store(topic, List.of(copies.to(fallback.get()))).getFirst());
     }
-    return stored.orElse(copies.all.size());
+    return stored.isPresent() ? copies.after(stored.getAsInt()) : copies.withoutQueue();
   }
 }

@@ -18,9 +18,18 @@ public interface TopicLog {
    *
    * @param passed the last message that it has stored or filtered out; empty for no new one
    * @param state unless it is OK, no messages are read for the subscription in this step
+   * @param discarded how many of the passed messages were not copied, because the queue is missing
    */
   record Progress(
-      String subscriptionId, Optional<PublishedMessage> passed, SubscriptionState state) {}
+      String subscriptionId,
+      Optional<PublishedMessage> passed,
+      SubscriptionState state,
+      int discarded) {
+    public Progress(
+        String subscriptionId, Optional<PublishedMessage> passed, SubscriptionState state) {
+      this(subscriptionId, passed, state, 0);
+    }
+  }
 
   /**
    * The next messages of a subscription, at least one.

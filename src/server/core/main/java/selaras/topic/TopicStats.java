@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import selaras.queue.discard.Discards;
 
 /**
  * A topic at one moment.
@@ -19,7 +20,8 @@ public record TopicStats(
     long depth,
     long published,
     List<Subscribed> subscriptions,
-    List<Subscribed> leaving) {
+    List<Subscribed> leaving,
+    Discards discards) {
   /**
    * Returns these statistics with only the subscriptions of some queues.
    *
@@ -34,7 +36,8 @@ public record TopicStats(
         depth,
         published,
         subscriptions.stream().flatMap(shown).toList(),
-        leaving.stream().flatMap(shown).toList());
+        leaving.stream().flatMap(shown).toList(),
+        discards);
   }
 
   /**

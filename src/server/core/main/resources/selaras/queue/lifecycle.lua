@@ -156,6 +156,7 @@ function lifecycle.expire(p, seqs, cause, are_kept)
     end
   end
   if not are_kept then
+    require('queue/discards').add(p, cause, #expired)
     return lifecycle.remove(p, expired, cause)
   end
   for _, seq in ipairs(expired) do

@@ -12,8 +12,8 @@
 -- A message is known by its sequence number, seq. Its id is <partition>-<sequence>-<random>. Each script takes
 -- O(log n) time for each message that it touches, in a queue of n messages.
 --
--- COUNTS is a hash with these fields, and those of queue/audit, queue/bytes, queue/fresh, queue/leases, queue/losses,
--- job/, pages/ and pace/:
+-- COUNTS is a hash with these fields, and those of queue/audit, queue/bytes, queue/discards, queue/fresh, queue/leases,
+-- queue/losses, job/, pages/ and pace/:
 --   drops         see topic/dropping
 --   purged        the last sequence number when messages and dead letters were purged together
 --   delivered, acknowledged, expired, cancelled, dropped

@@ -24,6 +24,7 @@ return cjson.encode({
   delivered = total(delivered), deliveredPerSecond = (total(delivered) - b) / seconds,
   acknowledged = total(acknowledged), acknowledgedPerSecond = (total(acknowledged) - c) / seconds,
   expired = total(expired), dropped = total(dropped), history = require('archive/retention').reach(p),
+  discards = require('queue/discards').read(p),
   running = {
     oldestMs = in_flight > 0 and require('queue/oldest-attempt').age(p) or 0,
     ignoredCancellations = in_flight > 0 and require('job/running').count_cancelled_before(p, ignored_before) or 0

@@ -2,6 +2,7 @@
 -- Positions only move forward, so any number of forwarders may call this, however late.
 --   ids, seqs, states  of each subscription with news: its id, the sequence of the last message that it has passed,
 --                      and its state. Unless that is 'ok', no messages are read for it
+--   discarded          of each, how many of its latest copies had no queue
 --   max, bytes_max     the limits of the messages for one position. After that size, at most one more position is read
 -- Returns 0 if nothing is left of the topic; else for each position a list of three: the id, the last number (or 0)
 --         and the overflow of each subscription there; the messages that follow (log.read); and 1 if
@@ -47,6 +48,7 @@ for i, id in ipairs(args.ids) do
   rests[id] = state ~= 'ok'
   if it and tonumber(seq) > tonumber(it.seq) then
     it.state = state
+    require('queue/discards').add(p, 'no_queue', it.last and 0 or tonumber(args.discarded[i]))
     pass(it, seq, number_at(seq), length)
   elseif it and it.state ~= state and it.number < p.published then
     it.state = state

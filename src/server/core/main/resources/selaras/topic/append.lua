@@ -55,6 +55,9 @@ return function(p, limits)
       end
     elseif seq and sequence then
       log.count_published(p, seq, number)
+      require('queue/discards').add(p, 'no_subscription', appended)
+    elseif seq then
+      require('queue/discards').announce(p, 'no_subscription', appended)
     end
   end
 

@@ -1,12 +1,14 @@
 -- Reads a topic with all its subscriptions if is_all; else with the one of an id, or the current one of a queue.
--- Returns its definition or '', the numbers of its messages now and ever, and that of its current subscriptions. Then
+-- Returns its definition or '', the numbers of its messages now and ever, that of its current subscriptions, and
+--         its discards as JSON if is_all. Then
 --         for each subscription a list: its definition, 1 if it has ended, its state, the number of messages that it
 --         has not passed, the age of the oldest of these in ms if is_all, and the number of the last one it has passed
 local log = require 'topic/log'
 
 local p, ages = log.open(args), {}
 local definition, depth = redis.call('HGET', p.COUNTS, 'definition') or '', redis.call('XLEN', p.LOG)
-local out = {definition, depth, p.published, redis.call('HLEN', p.CURRENT)}
+local discards = args.is_all and cjson.encode(require('queue/discards').read(p)) or ''
+local out = {definition, depth, p.published, redis.call('HLEN', p.CURRENT), discards}
 local only = args.id and log.position(p, args.id) or args.queue and log.current(p, args.queue)
 for _, it in ipairs(args.is_all and log.all_positions(p) or {only or nil}) do
   local backlog = math.min((it.last or p.published) - it.number, depth)

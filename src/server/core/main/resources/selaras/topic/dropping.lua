@@ -121,6 +121,7 @@ function dropping.make_room(p, sizes, limits)
   end
   if removed + #sizes > kept then
     redis.call('HINCRBY', p.COUNTS, 'dropped', removed + #sizes - kept)
+    require('queue/discards').add(p, 'dropped', removed + #sizes - kept)
   end
   return kept
 end

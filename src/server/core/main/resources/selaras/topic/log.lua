@@ -16,6 +16,7 @@
 --                  base: the sequence when the topic was created, before which no deduplication id counts
 --                  largest: the size of the largest message since LOG was empty
 --                  lost, loss_report: see queue/losses
+--                  discarded_<cause>: see queue/discards
 --                  awake: set from a notification until the forwarder finds nothing to do
 -- Numbers count the messages from 1. Sequences are the time in microseconds, or more. So they also grow if the topic
 -- is created again, or if Redis loses its latest writes, and no queue takes a new message for one that it has had.

@@ -22,6 +22,7 @@ import selaras.lock.table.LockCommand;
 import selaras.memory.CensusTask;
 import selaras.memory.redis.RedisCensus;
 import selaras.queue.Partition;
+import selaras.queue.discard.notice.DiscardLog;
 import selaras.queue.limit.ChargeCounter;
 import selaras.store.UpgradeLevel;
 import selaras.store.redis.disk.OwnDiskWatch;
@@ -186,6 +187,7 @@ public class Node implements ServletContextListener {
           parts.store.refreshUsage();
           parts.pages.pager.noteGrowth(partition);
         });
+    watchDiscards();
     parts.jobParts.start(parts.settings.sweepInterval);
     parts.queueNotifications.start(parts.dispatcher);
     parts.dispatcher.start();
@@ -194,6 +196,18 @@ public class Node implements ServletContextListener {
     HistoryTasks.start(parts);
     parts.scheduler.start(() -> parts.partitionOwners.isOwnedHere(SCHEDULES), lull);
     parts.webhookDispatcher.start(parts.settings.sweepInterval, lull);
+  }
+
+  /** All nodes hear of a discard, and the owner of its partition logs it. */
+  private void watchDiscards() {
+    DiscardLog log = new DiscardLog(line -> LOG.log(Level.WARNING, line), System::nanoTime);
+    parts.queueNotifications.onDiscarded(
+        notice -> {
+          parts.missingTopics.note(notice);
+          if (parts.partitionOwners.isOwnedHere(notice.partition())) {
+            log.note(notice);
+          }
+        });
   }
 
   private void startAccounting() {

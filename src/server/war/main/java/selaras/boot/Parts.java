@@ -76,6 +76,7 @@ import selaras.queue.consumer.LongPolls;
 import selaras.queue.consumer.Settlements;
 import selaras.queue.consumer.redis.QueueNotifications;
 import selaras.queue.consumer.redis.RedisRecentConsumers;
+import selaras.queue.discard.notice.MissingTopics;
 import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.inspection.MessageInspector;
 import selaras.queue.inspection.redis.RedisMessageInspector;
@@ -468,13 +469,15 @@ final class Parts {
   @Produces @Singleton
   final PoolDirectory pools = new RedisPoolDirectory(store.scripts(), System::nanoTime);
 
+  @Produces @Singleton final MissingTopics missingTopics = new MissingTopics(System::nanoTime);
+
   private final QueueSurveyor queueSurveyor =
       new QueueSurveyor(queueCatalog, queueAdmin, backlogs, pools, recentConsumers, webhooks);
 
   @Produces @Singleton
   final SharedSurveys surveys =
       new SharedSurveys(
-          () -> WorkSurvey.read(queueSurveyor, topics, topics.names(), schedules),
+          () -> WorkSurvey.read(queueSurveyor, topics, topics.names(), missingTopics, schedules),
           callbacks,
           System::nanoTime);
 

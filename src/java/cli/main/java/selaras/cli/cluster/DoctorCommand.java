@@ -55,6 +55,7 @@ public final class DoctorCommand implements Callable<Integer> {
         MemoryReport.ask(readers).map(MemoryReport::check).orElseGet(MemoryReport::unchecked));
     findings.addAll(findings.size() - 1, JoinReport.checks(readers));
     findings.addAll(findings.size() - 1, HandlerReport.checks(readers));
+    findings.addAll(findings.size() - 1, DiscardReport.checks(readers));
     findings.addAll(findings.size() - 1, new PageReport(statuses).checks());
     findings.addAll(findings.size() - 1, new DamageReport(members).checks());
     survey.unread().ifPresent(it -> findings.add(findings.size() - 1, incomplete(it)));

@@ -131,7 +131,8 @@ public final class RedisTopicLog implements TopicLog {
         reading(ADVANCE)
             .data("ids", progress, Progress::subscriptionId)
             .data("seqs", progress, it -> it.passed().map(PublishedMessage::sequence).orElse("0"))
-            .data("states", progress, it -> it.state().word());
+            .data("states", progress, it -> it.state().word())
+            .data("discarded", progress, it -> Integer.toString(it.discarded()));
     return run(() -> queues.begin(topic, call));
   }
 

@@ -297,7 +297,8 @@ public final class RedisTopics implements Topics {
                     (Long) reply.get(1),
                     (Long) reply.get(2),
                     List.copyOf(current.values()),
-                    List.copyOf(ended.values())));
+                    List.copyOf(ended.values()),
+                    TopicDefinitions.discards((String) reply.get(4))));
   }
 
   /**

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Optional;
+import selaras.queue.discard.Discards;
 import selaras.queue.redis.TopicQueues;
 import selaras.store.redis.LuaScript;
 import selaras.topic.SubscriptionDefinition;
@@ -20,7 +21,7 @@ record TopicDefinitions(String topicText, String subscriptionText, long subscrib
   static final LuaScript DESCRIBE = LuaScript.load("topic/describe").alsoWhenFull().expendable();
 
   /** The number of values in a reply of that script before those of the subscriptions. */
-  static final int BEFORE_ROWS = 4;
+  static final int BEFORE_ROWS = 5;
 
   private static final Gson GSON = new Gson();
 
@@ -39,6 +40,10 @@ record TopicDefinitions(String topicText, String subscriptionText, long subscrib
     JsonObject json = GSON.toJsonTree(definition).getAsJsonObject();
     json.asMap().remove("bytesMax", new JsonPrimitive(0));
     return GSON.toJson(json);
+  }
+
+  static Discards discards(String text) {
+    return GSON.fromJson(text, Discards.class);
   }
 
   Optional<TopicDefinition> topic() {

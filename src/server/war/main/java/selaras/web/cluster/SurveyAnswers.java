@@ -13,6 +13,7 @@ import selaras.topic.SubscriptionState;
 import selaras.topic.TopicStats;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.NameChecks;
+import selaras.web.queue.DiscardAnswers;
 import selaras.web.queue.LimitAnswers;
 import selaras.web.queue.PartialLists;
 
@@ -49,6 +50,8 @@ record SurveyAnswers(WorkSurvey survey, NameChecks rights, int maxNamed) {
     Map.of(
             "troubled",
             troubledQueues(),
+            "discards",
+            DiscardAnswers.recent(survey, rights),
             "blocked_topics",
             blockedTopics(),
             "late_schedules",

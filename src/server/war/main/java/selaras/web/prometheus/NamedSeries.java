@@ -49,6 +49,7 @@ final class NamedSeries {
   private static boolean needsAttention(QueueStats it) {
     return it.dead() > 0
         || it.dropped() > 0
+        || !it.discards().recent().isEmpty()
         || it.pacing().isPaused()
         || it.oldestAgeMs() > LONG_WAIT_MILLIS
         || it.running().oldestMs() > LONG_RUN_MILLIS

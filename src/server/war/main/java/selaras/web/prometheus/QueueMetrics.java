@@ -2,6 +2,7 @@ package selaras.web.prometheus;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import selaras.queue.Housekeeper;
 import selaras.queue.Partition;
 import selaras.queue.QueueAdmin;
 import selaras.queue.QueueStats;
+import selaras.queue.discard.Discards;
 import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
 
@@ -95,6 +97,8 @@ class QueueMetrics {
         "Messages removed to make room for the copies of a topic.",
         QUEUE,
         each(QueueStats::dropped));
+    each.gauge(
+        DiscardAges.NAME, DiscardAges.HELP, List.of(QUEUE, "cause"), QueueMetrics::discardAges);
 
     each.counter(
         "cancelled", "Messages cancelled or replaced.", QUEUE, each(it -> it.pacing().cancelled()));
@@ -132,6 +136,12 @@ class QueueMetrics {
             .collect(
                 Collectors.toMap(
                     Map.Entry::getKey, entry -> figure.applyAsDouble(entry.getValue())));
+  }
+
+  private static Map<List<String>, Double> discardAges(Map<String, QueueStats> byName) {
+    Map<String, Discards> discards = new HashMap<>();
+    byName.forEach((queue, stats) -> discards.put(queue, stats.discards()));
+    return DiscardAges.of(discards);
   }
 
   /** Returns the queues that have series of their own. */

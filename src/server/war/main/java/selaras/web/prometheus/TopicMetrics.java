@@ -9,6 +9,10 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import selaras.queue.HiddenQueue;
+import selaras.queue.PartitionOwners;
+import selaras.queue.discard.Discards;
+import selaras.queue.discard.notice.MissingTopics;
 import selaras.store.StoreUnavailableException;
 import selaras.store.outage.Gaps;
 import selaras.temporary.Temporaries;
@@ -28,6 +32,8 @@ class TopicMetrics {
 
   @Inject private Topics topics;
   @Inject private Forwarders forwarders;
+  @Inject private MissingTopics missing;
+  @Inject private PartitionOwners owners;
   @Inject private Temporaries temporaries;
   @Inject private QueueMetricsLimits limits;
 
@@ -47,6 +53,7 @@ class TopicMetrics {
         "Age of the oldest message that waits since the queue is full or failing; else 0.",
         List.of(TOPIC, "queue"),
         this::blocked);
+    each.gauge(DiscardAges.NAME, DiscardAges.HELP, List.of(TOPIC, "cause"), this::discardAges);
     metrics
         .of("", this::temporaries)
         .gauge(
@@ -97,6 +104,13 @@ class TopicMetrics {
             .sorted(Map.Entry.<List<String>, Double>comparingByValue().reversed());
     return NamedSeries.topOrTroubled(ranking, limits.queues(), it -> it.getValue() > 0)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+  }
+
+  private Map<List<String>, Double> discardAges(List<TopicStats> all) {
+    Map<String, Discards> discards = new HashMap<>(missing.discards());
+    discards.keySet().removeIf(it -> !owners.isOwnedHere(HiddenQueue.partitionOf(it)));
+    all.forEach(it -> discards.merge(it.topic(), it.discards(), Discards::plus));
+    return DiscardAges.of(discards);
   }
 
   /** All temporary queues have one label, since each name would be a new time series. */

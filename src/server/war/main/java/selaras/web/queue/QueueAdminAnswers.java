@@ -17,9 +17,13 @@ final class QueueAdminAnswers {
   private QueueAdminAnswers() {}
 
   /** Adds the statistics of a queue to a response. */
-  static JsonAnswer stats(JsonAnswer answer, QueueStats stats) {
-    answer.withAll(stats).members().keySet().removeAll(List.of("pacing", "history", "running"));
-    return answer
+  static JsonAnswer stats(JsonAnswer answer, String queue, QueueStats stats) {
+    answer
+        .withAll(stats)
+        .members()
+        .keySet()
+        .removeAll(List.of("pacing", "history", "running", "discards"));
+    return DiscardAnswers.withDiscards(answer, queue, stats.discards())
         .withPositive("oldest_running_ms", stats.running().oldestMs())
         .withPositive("ignored_cancellations", stats.running().ignoredCancellations())
         .withFlag("paused", stats.pacing().isPaused())

@@ -172,7 +172,8 @@ public class QueueAdminResource {
   @RequiresRight(to = Right.KNOW, on = NameKind.QUEUE)
   public JsonAnswer stats(@Context Call call) {
     String queue = call.name();
-    JsonAnswer stats = QueueAdminAnswers.stats(QueueAnswers.success(queue), admin.stats(queue));
+    JsonAnswer stats =
+        QueueAdminAnswers.stats(QueueAnswers.success(queue), queue, admin.stats(queue));
     return LimitAnswers.withBacklog(
         stats.with("demand", admin.demand(queue)), backlogs.ofQueue(queue));
   }

@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,10 +57,10 @@ public class QueuesResource {
    */
   private static final int MAX_AT_ONCE = 8;
 
-  /** How long a list waits for its order, and how long the pools wait for the first survey. */
+  /** How long a list waits for its order, and how long other calls wait for the first survey. */
   private static final Duration ORDER_PATIENCE = Duration.ofSeconds(1);
 
-  private static final Duration POOLS_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration SURVEY_PATIENCE = Duration.ofSeconds(5);
 
   private final BlockingCallLimit lists = new BlockingCallLimit(MAX_AT_ONCE, "listing queues");
   @Inject private QueueCatalog catalog;
@@ -72,7 +73,7 @@ public class QueuesResource {
   @GET
   @RequiresRole(Role.READER)
   @ChecksRights
-  @Reads(query = "max after contains order skip")
+  @Reads(query = "max after contains order skip awaited")
   public JsonAnswer list(@Context Call call) {
     Query query = call.query();
     int max = requests.entries(query);
@@ -83,15 +84,26 @@ public class QueuesResource {
     if (!isByName && !after.isEmpty()) {
       throw Problem.badMember("after", "needs the order by name; use skip instead");
     }
+    boolean showsAwaited = query.choice("awaited", "false", "true").equals("true");
+    if (isByName && showsAwaited) {
+      throw Problem.badMember("awaited", "needs the order by attention");
+    }
     Optional<QueueSurvey> survey = isByName ? Optional.empty() : surveyIfAvailable();
+    Set<String> asked =
+        survey.filter(any -> showsAwaited).map(QueueSurvey::awaited).orElse(Set.of());
     return lists.run(
         () -> {
           List<String> names =
               names(call.rights(), part, after, isByName ? skip + max : Integer.MAX_VALUE).toList();
-          List<String> ordered = survey.map(it -> it.byAttention(names)).orElse(names);
+          Set<String> awaited =
+              new HashSet<>(matching(asked.stream(), call.rights(), part).toList());
+          names.forEach(awaited::remove); // created since the survey
+          List<String> all = Stream.concat(names.stream(), awaited.stream()).sorted().toList();
+          List<String> ordered = survey.map(it -> it.byAttention(all)).orElse(names);
           Set<String> unattended = survey.map(QueueSurvey::unattended).orElse(Set.of());
           Gaps gaps = Gaps.allowed();
-          var page = entries(ordered.stream().skip(skip).limit(max).toList(), unattended, gaps);
+          List<String> shown = ordered.stream().skip(skip).limit(max).toList();
+          var page = entries(shown, unattended, awaited, gaps);
           return PartialLists.withGaps(
               JsonAnswer.success().with("queues", page), call.rights(), gaps);
         });
@@ -104,7 +116,8 @@ public class QueuesResource {
   }
 
   /** An unavailable queue is listed without figures, so no name is ever missing. */
-  private List<JsonAnswer> entries(List<String> queues, Set<String> unattended, Gaps gaps) {
+  private List<JsonAnswer> entries(
+      List<String> queues, Set<String> unattended, Set<String> awaited, Gaps gaps) {
     List<Partition> partitions = catalog.partitionsOfAll(queues);
     Map<String, QueueStats> stats = admin.stats(partitions, gaps);
     Map<String, Backlog> fullness = new HashMap<>();
@@ -115,13 +128,17 @@ public class QueuesResource {
     List<JsonAnswer> entries = new ArrayList<>();
     for (String queue : queues) {
       JsonAnswer entry =
-          new JsonAnswer().with("queue", queue).withFlag("no_consumer", unattended.contains(queue));
+          new JsonAnswer()
+              .with("queue", queue)
+              .withFlag("no_consumer", unattended.contains(queue))
+              .withFlag("awaited", awaited.contains(queue));
       if (!unavailable.contains(queue)) { // a queue that is being deleted has not been read
         gaps.read(queue, () -> fullness.computeIfAbsent(queue, backlogs::ofQueue))
             .ifPresent(
                 it ->
                     LimitAnswers.withBacklog(
-                        QueueAdminAnswers.stats(entry, stats.getOrDefault(queue, QueueStats.NONE)),
+                        QueueAdminAnswers.stats(
+                            entry, queue, stats.getOrDefault(queue, QueueStats.NONE)),
                         it));
       }
       entries.add(entry);
@@ -152,15 +169,29 @@ public class QueuesResource {
   public JsonAnswer pools(@Context Call call) {
     Optional<String> queue = call.query().optionalName("queue");
     queue.ifPresent(it -> call.require(Right.LOOK, NameKind.QUEUE, it));
-    SharedSurveys.Aged latest =
-        lists
-            .run(() -> Futures.await(surveys.latest(POOLS_PATIENCE)))
-            .orElseThrow(
-                () ->
-                    new StoreUnavailableException("the queues are still being read", false, null));
+    SharedSurveys.Aged latest = latestSurvey();
     return JsonAnswer.success()
         .with("age_ms", latest.age().toMillis())
         .with("pools", new PoolAnswers(call.rights(), queue).of(latest.survey().queues().pools()));
+  }
+
+  /** Lists what queues and topics have discarded lately, as of the latest survey. */
+  @GET
+  @Path("discards")
+  @RequiresRole(Role.READER)
+  @ChecksRights
+  public JsonAnswer discards(@Context Call call) {
+    SharedSurveys.Aged latest = latestSurvey();
+    return JsonAnswer.success()
+        .with("age_ms", latest.age().toMillis())
+        .with("discards", DiscardAnswers.recent(latest.survey(), call.rights()));
+  }
+
+  private SharedSurveys.Aged latestSurvey() {
+    return lists
+        .run(() -> Futures.await(surveys.latest(SURVEY_PATIENCE)))
+        .orElseThrow(
+            () -> new StoreUnavailableException("the queues are still being read", false, null));
   }
 
   /** Describes the options of a queue definition, so that a user interface can display them. */
@@ -180,13 +211,19 @@ public class QueuesResource {
         .with("label", option.label());
   }
 
-  /** Returns the names of a page. A search ignores the case of letters. */
+  /** Returns the names of a page. */
   private Stream<String> names(NameChecks rights, Optional<String> part, String after, int max) {
-    String wanted = part.orElse("").toLowerCase(Locale.ROOT);
     boolean showsAll = part.isEmpty() && !rights.caller().isLimited();
-    return catalog.names(after, showsAll ? max : limits.queuesMax()).stream()
+    List<String> names = catalog.names(after, showsAll ? max : limits.queuesMax());
+    return matching(names.stream(), rights, part).limit(max);
+  }
+
+  /** A search ignores the case of letters. */
+  private static Stream<String> matching(
+      Stream<String> names, NameChecks rights, Optional<String> part) {
+    String wanted = part.orElse("").toLowerCase(Locale.ROOT);
+    return names
         .filter(rights::seesQueue)
-        .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
-        .limit(max);
+        .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted));
   }
 }

@@ -13,6 +13,7 @@ import selaras.topic.TopicDefinition;
 import selaras.topic.TopicStats;
 import selaras.web.http.JsonAnswer;
 import selaras.web.http.Problem;
+import selaras.web.queue.DiscardAnswers;
 import selaras.web.queue.LimitAnswers;
 
 /** Creates the responses about topics. Thread-safe. */
@@ -50,6 +51,7 @@ class TopicAnswers {
 
   JsonAnswer stats(JsonAnswer answer, TopicStats stats) {
     answer.with("topic", stats.topic()).with("depth", stats.depth());
+    DiscardAnswers.withDiscards(answer, stats.topic(), stats.discards());
     return LimitAnswers.withBacklog(answer, backlogs.ofTopic(stats.topic()))
         .with("depth_max", depthMax(stats.definition()))
         .withPositive("depth_max_bytes", stats.definition().bytesMax())

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import selaras.queue.QueueStats;
+import selaras.queue.discard.Discards;
 
 final class NamedSeriesTest {
   private final NamedSeries names = new NamedSeries();
@@ -56,6 +57,7 @@ final class NamedSeriesTest {
         0,
         QueueStats.Pacing.NONE,
         QueueStats.History.NONE,
-        QueueStats.Running.NONE);
+        QueueStats.Running.NONE,
+        Discards.NONE);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import selaras.queue.QueueStats;
+import selaras.queue.discard.Discards;
 import selaras.web.http.JsonAnswer;
 
 class QueueAdminAnswersTest {
@@ -27,8 +28,9 @@ class QueueAdminAnswersTest {
             10,
             QueueStats.Pacing.NONE,
             QueueStats.History.NONE,
-            QueueStats.Running.NONE);
-    assertThat(QueueAdminAnswers.stats(new JsonAnswer(), stats).text())
+            QueueStats.Running.NONE,
+            Discards.NONE);
+    assertThat(QueueAdminAnswers.stats(new JsonAnswer(), "orders", stats).text())
         .isEqualTo(
             "{\"depth\":1,\"in_flight\":2,\"delayed\":3,\"waiting\":4,\"dead\":5,"
                 + "\"oldest_age_ms\":6,\"produced\":7,\"delivered\":8,\"acknowledged\":9,\"expired\":11,\"dropped\":12,"

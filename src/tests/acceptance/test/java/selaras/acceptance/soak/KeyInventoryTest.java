@@ -21,7 +21,7 @@ class KeyInventoryTest {
   private static final Path MAIN = Path.of("src/server/core/main");
   private static final String PARTITION = "selaras:q:{orders/0}:";
   private static final String CHANNELS =
-      "selaras:(beat:|q:(ready:|settled:|published|grown|job-ended|notices))";
+      "selaras:(beat:|q:(ready:|settled:|published|grown|discarded|job-ended|notices))";
 
   private final KeyInventory inventory;
 

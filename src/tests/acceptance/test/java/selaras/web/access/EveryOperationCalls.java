@@ -93,6 +93,7 @@ abstract class EveryOperationCalls {
       String full = name.replace("1", "full-1");
       put("/queue/" + full, "{\"depth_max\":1,\"dead_letter_queue\":\"all-dead\"}");
       operator.post(1, "/queue/produce/" + full, "{\"message\":1}").ok();
+      operator.post(1, "/topic/publish/" + name + "-missing", "{\"message\":1}").ok();
       String durable = "{\"topic\":\"%s\",\"durable\":true,\"shared\":true}".formatted(name);
       operator.post(1, "/subscriptions/" + name + "-named", durable).ok();
     }

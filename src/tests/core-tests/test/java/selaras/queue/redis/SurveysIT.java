@@ -142,6 +142,17 @@ class SurveysIT {
   }
 
   @Test
+  void queue_isAwaited_untilItExists() {
+    consumers.note("polled", new RecentConsumers.Identity("", "here", "poll", "", ""));
+    note(pool("app", "pooled"), Duration.ZERO);
+    Eventually.holds("both are awaited", () -> survey().awaited().size() == 2);
+
+    queues.produce("pooled", "1");
+
+    assertThat(survey().awaited()).containsExactly("polled");
+  }
+
+  @Test
   void fullPool_attendsAllItsQueues_forAsLongAsItHoldsALease() {
     List.of("running", "waiting").forEach(this::sendLongAgo);
     note(pool("app", "running", "waiting"), HOUR);
@@ -194,7 +205,7 @@ class SurveysIT {
 
   private SharedSurveys shared(Executor threads) {
     return new SharedSurveys(
-        () -> new WorkSurvey(survey(), List.of(), Optional.empty(), Gaps.REFUSED),
+        () -> new WorkSurvey(survey(), List.of(), Map.of(), Optional.empty(), Gaps.REFUSED),
         threads,
         nanos::get);
   }

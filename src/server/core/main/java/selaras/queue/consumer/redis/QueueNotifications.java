@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 import selaras.queue.HiddenQueue;
 import selaras.queue.Partition;
 import selaras.queue.consumer.Settlements;
+import selaras.queue.discard.DiscardCause;
+import selaras.queue.discard.notice.DiscardNotice;
 import selaras.queue.dispatch.Dispatcher;
 import selaras.queue.dispatch.ReadyNotifications;
 import selaras.queue.redis.PartitionCalls;
@@ -35,6 +37,7 @@ public final class QueueNotifications
   private static final String GROWN = "selaras:q:grown";
   private static final String JOB_ENDED = "selaras:q:job-ended";
   private static final String NOTICES = "selaras:q:notices";
+  private static final String DISCARDED = "selaras:q:discarded";
   private static final String SETTLED = "selaras:q:settled:";
 
   private final RedisSubscription subscription;
@@ -43,6 +46,7 @@ public final class QueueNotifications
   private volatile Consumer<String> topicListener = topic -> {};
   private volatile Consumer<Partition> growthListener = partition -> {};
   private volatile Consumer<Partition> noticeListener = partition -> {};
+  private volatile Consumer<DiscardNotice> discardListener = notice -> {};
   private volatile BiConsumer<String, String> jobListener = (queue, id) -> {};
 
   public QueueNotifications(
@@ -57,6 +61,7 @@ public final class QueueNotifications
                 SETTLED + settlements.watcher(),
                 PUBLISHED,
                 GROWN,
+                DISCARDED,
                 JOB_ENDED,
                 JOB_ENDED + ":" + address(),
                 NOTICES),
@@ -82,6 +87,11 @@ public final class QueueNotifications
   /** Sets who learns that a partition has grown by some megabytes. It must return quickly. */
   public void onGrown(Consumer<Partition> listener) {
     growthListener = listener;
+  }
+
+  /** Sets who learns of discarded messages. It must return quickly. */
+  public void onDiscarded(Consumer<DiscardNotice> listener) {
+    discardListener = listener;
   }
 
   /** Sets who learns that a partition has work for joins. It must return quickly. */
@@ -122,6 +132,11 @@ public final class QueueNotifications
       HiddenQueue.topicOf(PartitionKeys.unescaped(message)).ifPresent(topicListener);
     } else if (channel.equals(GROWN)) {
       growthListener.accept(partitionOf(message));
+    } else if (channel.equals(DISCARDED)) {
+      String[] words = message.split(" ", 3);
+      discardListener.accept(
+          new DiscardNotice(
+              partitionOf(words[2]), DiscardCause.named(words[0]), Long.parseLong(words[1])));
     } else if (channel.equals(NOTICES)) {
       noticeListener.accept(partitionOf(message));
     } else if (channel.startsWith(JOB_ENDED)) {
