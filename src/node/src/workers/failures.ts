@@ -1,6 +1,7 @@
 // What becomes of a message whose handler has failed.
 import { inspect, types } from "node:util";
 import { CancelRequestedError, QueueFullError, Reject, Retry, SelarasError, UnavailableError } from "../errors";
+import { wallClock } from "../support/timers";
 
 const TEXT_MAX_CHARS = 1000;
 const CAUSES_MAX = 6;
@@ -64,7 +65,7 @@ export function describeFailure(failure: unknown, messages: readonly Expiring[])
 
 /** Promises no retry that a time to live will prevent. */
 function outlook(messages: readonly Expiring[], delayMs: number): string {
-  const expiring = messages.filter((it) => it.expiresAt && it.expiresAt.getTime() <= Date.now() + delayMs).length;
+  const expiring = messages.filter((it) => it.expiresAt && it.expiresAt.getTime() <= wallClock() + delayMs).length;
   if (expiring === messages.length) return `expires before its retry in ${delayMs} ms`;
   return `is to come again in ${delayMs} ms${expiring > 0 ? ", unless it expires first" : ""}`;
 }

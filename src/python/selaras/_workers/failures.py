@@ -102,9 +102,9 @@ def log_failure(failure: BaseException, queue: str, messages: list[Message]) -> 
         log.warning("%s of %r has failed: %s", what, queue, _line(failure), exc_info=failure)
 
 
-def _outlook(messages: list[Message], delay_ms: int) -> str:
+def _outlook(messages: list[Message], delay_ms: int | None) -> str:
     """Promises no retry that a time to live will prevent."""
-    due_ms = time.time() * 1000 + delay_ms
+    due_ms = time.time() * 1000 + (delay_ms or 0)
     expiring = sum(it.expires_at_ms is not None and it.expires_at_ms <= due_ms for it in messages)
     if expiring == len(messages):
         return f"expires before its retry in {delay_ms} ms"
