@@ -133,6 +133,7 @@ class LuaLibraryTest {
             "job/counts",
             "pages/pages",
             "queue/bytes",
+            "queue/discards",
             "queue/lifecycle",
             "queue/states",
             "store/answers",
