@@ -1,6 +1,7 @@
 // What becomes of a message whose handler has failed.
 import { inspect, types } from "node:util";
 import { CancelRequestedError, QueueFullError, Reject, Retry, SelarasError, UnavailableError } from "../errors";
+import { wallClock } from "../support/timers";
 
 const TEXT_MAX_CHARS = 1000;
 const CAUSES_MAX = 6;
@@ -15,6 +16,10 @@ export interface Nack {
   delay_ms?: number;
   excused?: boolean;
   untried?: boolean;
+}
+
+interface Expiring {
+  readonly expiresAt?: Date;
 }
 
 export function nackOf(failure: unknown, isAborted: boolean): Nack {
@@ -49,13 +54,20 @@ function causeOf(failure: unknown): unknown {
   return failure instanceof SelarasError ? failure : isError(failure) && failure.cause;
 }
 
-/** Returns what the log says of the message. */
-export function describeFailure(failure: unknown): string {
+/** Returns what the log says of the messages that have failed together. */
+export function describeFailure(failure: unknown, messages: readonly Expiring[]): string {
   const request = requestIn(failure);
   if (request instanceof Reject) return `becomes a dead letter: ${textOf(failure)}`;
-  if (request instanceof Retry) return `is to come again in ${request.delayMs} ms: ${textOf(failure)}`;
+  if (request instanceof Retry) return `${outlook(messages, request.delayMs)}: ${textOf(failure)}`;
   if (causeOf(failure) instanceof CancelRequestedError) return `is given up: ${textOf(causeOf(failure))}`;
   return `has failed: ${safely(() => inspect(failure))}`;
+}
+
+/** Promises no retry that a time to live will prevent. */
+function outlook(messages: readonly Expiring[], delayMs: number): string {
+  const expiring = messages.filter((it) => it.expiresAt && it.expiresAt.getTime() <= wallClock() + delayMs).length;
+  if (expiring === messages.length) return `expires before its retry in ${delayMs} ms`;
+  return `is to come again in ${delayMs} ms${expiring > 0 ? ", unless it expires first" : ""}`;
 }
 
 /** Names a failure and its causes. Each gets its share of the text, so that a long one hides no other. */
