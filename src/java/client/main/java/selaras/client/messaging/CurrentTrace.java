@@ -35,9 +35,11 @@ public final class CurrentTrace {
 
   private static boolean hasApi() {
     try {
+      // WildFly logs a stack trace for each class whose interface it cannot find
+      Class.forName("io.opentelemetry.context.propagation.TextMapGetter");
       OpenTelemetry.context();
       return true;
-    } catch (LinkageError e) {
+    } catch (ClassNotFoundException | LinkageError e) {
       return false;
     }
   }
