@@ -87,7 +87,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <finalName>selaras-client</finalName>
-          <excludePackageNames>selaras.client.http:selaras.client.http.*:selaras.client.cache:selaras.client.handler:selaras.client.reentrant:selaras.client.json:selaras.client.memory:selaras.client.memory.*:selaras.client.local:selaras.client.messaging:selaras.client.receive:selaras.client.xa</excludePackageNames>
+          <excludePackageNames>selaras.client.http:selaras.client.http.*:selaras.client.cache:selaras.client.config:selaras.client.handler:selaras.client.reentrant:selaras.client.json:selaras.client.memory:selaras.client.memory.*:selaras.client.local:selaras.client.messaging:selaras.client.receive:selaras.client.xa</excludePackageNames>
         </configuration>
       </plugin>
     </plugins>

@@ -319,12 +319,12 @@ final class PackageRuleTest {
             "jakarta.enterprise..",
             "jakarta.inject",
             "jakarta.jms",
-            "org.eclipse.microprofile.config",
             "org.eclipse.microprofile.health",
             "jakarta.resource..",
             "jakarta.transaction",
             "selaras.jms..",
             "selaras.client",
+            "selaras.client.config",
             "selaras.client.exceptions",
             "selaras.client.handler",
             "selaras.client.http",
@@ -370,7 +370,10 @@ final class PackageRuleTest {
         .resideInAPackage("selaras.client..")
         .and()
         .resideOutsideOfPackages(
-            "selaras.client.shedlock", "selaras.client.cdi", "selaras.client.micrometer")
+            "selaras.client.shedlock",
+            "selaras.client.cdi",
+            "selaras.client.config",
+            "selaras.client.micrometer")
         .and() // loaded only if the program has this API
         .doNotHaveFullyQualifiedName("selaras.client.messaging.CurrentTrace$OpenTelemetry")
         .and()
@@ -407,6 +410,7 @@ final class PackageRuleTest {
   @Test
   void whatNotAllUsersHave_isKnownInOnePackage() {
     isKnownOnlyIn("selaras.client.cdi", "selaras.client.cdi");
+    isKnownOnlyIn("selaras.[client.cdi|client.config|connector]..", "selaras.client.config");
     isKnownOnlyIn("selaras.[client.shedlock|spring]", "net.javacrumbs..");
     isKnownOnlyIn("selaras.[client.shedlock|spring]", "selaras.client.shedlock");
     isKnownOnlyIn("selaras.[client.micrometer|spring]..", "io.micrometer..");

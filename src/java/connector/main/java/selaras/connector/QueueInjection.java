@@ -12,11 +12,11 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.eclipse.microprofile.config.ConfigProvider;
+import selaras.client.config.ConfigValues;
 
 /**
  * Lets applications inject a {@link QueueConnectionFactory} by {@code @Inject}. It is the resource
- * whose JNDI name is in the property {@code selaras.queues} of MicroProfile Config. An application
+ * whose JNDI name is in the property {@code selaras.queues} of the configuration. An application
  * without this property, or that produces a factory of its own, is not changed.
  *
  * @hidden This class is internal. It is public for the container.
@@ -63,11 +63,7 @@ public class QueueInjection implements Extension {
   }
 
   private static Optional<String> name() {
-    try {
-      return ConfigProvider.getConfig().getOptionalValue(PROPERTY, String.class);
-    } catch (NoClassDefFoundError serverHasNoConfig) {
-      return Optional.empty();
-    }
+    return ConfigValues.ofApplication().get(PROPERTY);
   }
 
   @SuppressWarnings("BanJNDI") // the name is configured by the operator of the application

@@ -2,19 +2,18 @@ package selaras.client.cdi;
 
 import jakarta.enterprise.event.Event;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
+import java.util.function.Function;
 import selaras.client.LostLock;
 import selaras.client.Options;
 import selaras.client.Selaras;
+import selaras.client.config.ConfigValues;
 import selaras.units.Units;
 
 /**
  * Creates the client of an application from the properties {@code selaras.nodes}, {@code
  * selaras.token}, {@code selaras.authority}, {@code selaras.name}, {@code selaras.lease}, {@code
- * selaras.timeout} and {@code selaras.cache.local-copies} of MicroProfile Config.
+ * selaras.timeout} and {@code selaras.cache.local-copies} of its {@link ConfigValues}.
  */
 final class ClientFactory {
   static final String MISSING =
@@ -26,12 +25,12 @@ final class ClientFactory {
   private ClientFactory() {}
 
   private static Optional<String> property(String name) {
-    return ConfigProvider.getConfig().getOptionalValue(name, String.class);
+    return ConfigValues.ofApplication().get(name);
   }
 
-  private static Optional<Duration> duration(String name) {
+  private static <T> Optional<T> parsed(String name, Function<String, T> parser) {
     try {
-      return property(name).map(Units::duration);
+      return property(name).map(String::strip).map(parser);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
     }
@@ -53,15 +52,14 @@ final class ClientFactory {
     Options options = Options.defaults().withOnLost(losses::fireAsync);
     options = property("selaras.name").map(options::withName).orElse(options);
     if (property("selaras.token").isPresent()) {
-      Config config = ConfigProvider.getConfig();
-      options = options.withToken(() -> config.getValue("selaras.token", String.class));
+      ConfigValues config = ConfigValues.ofApplication();
+      options = options.withToken(() -> config.get("selaras.token").orElseThrow());
     }
     options =
         property("selaras.authority").map(Path::of).map(options::withAuthority).orElse(options);
-    options = duration("selaras.lease").map(options::withLease).orElse(options);
-    options = duration("selaras.timeout").map(options::withTimeout).orElse(options);
-    int copies = ConfigProvider.getConfig().getOptionalValue(LOCAL_COPIES, Integer.class).orElse(0);
-    options = options.withLocalCache(copies);
+    options = parsed("selaras.lease", Units::duration).map(options::withLease).orElse(options);
+    options = parsed("selaras.timeout", Units::duration).map(options::withTimeout).orElse(options);
+    options = options.withLocalCache(parsed(LOCAL_COPIES, Integer::valueOf).orElse(0));
     return Selaras.connect(nodes, options);
   }
 }

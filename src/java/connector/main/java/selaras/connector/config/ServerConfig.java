@@ -4,11 +4,10 @@ import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.eclipse.microprofile.config.ConfigProvider;
+import selaras.client.config.ConfigValues;
 
 /**
  * The cluster that the server's configuration names, with the same keys as for the injected client.
@@ -32,23 +31,7 @@ public final class ServerConfig {
 
   /** Reads MicroProfile Config, or without it, system properties and environment variables. */
   public static ServerConfig read() {
-    return new ServerConfig(key -> fromMicroProfile(key).or(() -> fromProcess(key)));
-  }
-
-  private static Optional<String> fromMicroProfile(String key) {
-    try {
-      return ConfigProvider.getConfig(ServerConfig.class.getClassLoader())
-          .getOptionalValue(key, String.class);
-    } catch (LinkageError | RuntimeException e) {
-      LOG.log(Level.DEBUG, "the server offers no MicroProfile Config to the adapter", e);
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<String> fromProcess(String key) {
-    String variable = key.replace('.', '_').toUpperCase(Locale.ROOT);
-    return Optional.ofNullable(System.getProperty(key, System.getenv(variable)))
-        .filter(value -> !value.isBlank());
+    return new ServerConfig(ConfigValues.of(ServerConfig.class.getClassLoader())::get);
   }
 
   /** Returns the configured nodes, or else local ones, of which the first call warns. */
