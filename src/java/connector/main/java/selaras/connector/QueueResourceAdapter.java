@@ -58,6 +58,10 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
       description = "Classes that an ObjectMessage may contain besides the application's own")
   private String allowedClasses;
 
+  @ConfigProperty(
+      description = "Whether Selaras replaces the built-in broker of Payara Server or GlassFish")
+  private Boolean replaceBroker;
+
   private transient ServerConfig config;
   private transient BootstrapContext context;
   private transient ClusterConnections connections;
@@ -111,6 +115,23 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
     allowedClasses = value;
   }
 
+  public Boolean getReplaceBroker() {
+    return replaceBroker;
+  }
+
+  /** The same as {@link #getReplaceBroker}, under the name that GlassFish looks for. */
+  public Boolean isReplaceBroker() {
+    return replaceBroker;
+  }
+
+  /**
+   * Sets whether the adapter serves the beans and definitions that are meant for the built-in
+   * broker of Payara Server or GlassFish. On Payara Micro, it always does.
+   */
+  public void setReplaceBroker(Boolean value) {
+    replaceBroker = value;
+  }
+
   String nodesOrDefault() {
     return isSet(nodes) ? nodes : config().nodes();
   }
@@ -144,7 +165,10 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
     connections = new ClusterConnections();
     caller = new ThreadTransaction(bootstrap, PayaraRecovery.isPayara());
     PayaraRecovery.start(connections::after, () -> !connections.isClosed());
-    payara = PayaraRecovery.isPayara() ? PayaraMessaging.start(this) : Optional.empty();
+    payara =
+        PayaraRecovery.isPayara()
+            ? PayaraMessaging.start(this, Boolean.TRUE.equals(replaceBroker))
+            : Optional.empty();
     lifecycle =
         PayaraRecovery.isPayara() ? PayaraLifecycle.start(this::stopBeans) : Optional.empty();
     if (PayaraRestart.started(this)) {
@@ -274,7 +298,8 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
         && Objects.equals(nodes, that.nodes)
         && Objects.equals(token, that.token)
         && Objects.equals(authority, that.authority)
-        && Objects.equals(allowedClasses, that.allowedClasses);
+        && Objects.equals(allowedClasses, that.allowedClasses)
+        && Objects.equals(replaceBroker, that.replaceBroker);
   }
 
   @Override

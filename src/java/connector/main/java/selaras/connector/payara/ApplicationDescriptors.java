@@ -19,6 +19,7 @@ record ApplicationDescriptors(PayaraObject application, Supplier<String> adapter
 
   private static final String TRANSACTION_SUPPORT =
       "org.glassfish.connector-connection-pool.transaction-support";
+  private static final String XA = "XATransaction";
 
   void complete() {
     definitions("JMSCFDD").forEach(this::completeFactory);
@@ -70,9 +71,12 @@ record ApplicationDescriptors(PayaraObject application, Supplier<String> adapter
 
   private void completeFactory(PayaraObject factory) {
     factory.call("setResourceAdapter", adapter.get());
-    if (!factory.call("isTransactionSet").isTrue()
-        && factory.call("getProperty", TRANSACTION_SUPPORT).value() == null) {
-      factory.call("setTransactional", true); // the default of the specification
+    // GlassFish goes by the pool's property alone, which it sets to XA for every annotation.
+    boolean isTransactional =
+        !factory.call("isTransactionSet").isTrue() || factory.call("isTransactional").isTrue();
+    String support = factory.call("getProperty", TRANSACTION_SUPPORT).text();
+    if (support.isEmpty() || support.equals(XA)) {
+      factory.call("addProperty", TRANSACTION_SUPPORT, isTransactional ? XA : "NoTransaction");
     }
   }
 

@@ -87,7 +87,7 @@ public final class PayaraLifecycle implements AutoCloseable {
 
   private static String applicationOf(MessageEndpointFactory bean) {
     return new PayaraObject(bean)
-        .get("descriptor_")
+        .get("descriptor")
         .call("getApplication")
         .call("getRegistrationName")
         .text();
@@ -104,7 +104,7 @@ public final class PayaraLifecycle implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     try {
       synchronized (bean) { // Payara notifies it at the start
-        while (!new PayaraObject(bean).get("started_").isTrue()) {
+        while (!new PayaraObject(bean).get("started").isTrue()) {
           if (end - System.nanoTime() <= 0) {
             throw new UnavailableException("the application has not started");
           }

@@ -6,11 +6,11 @@ import java.lang.System.Logger.Level;
 import java.util.Optional;
 
 /**
- * Makes a running adapter the default provider of Jakarta Messaging in a Payara without a broker.
+ * Makes a running adapter the default provider of Jakarta Messaging in Payara or GlassFish.
  * Thread-safe.
  */
 public final class PayaraMessaging implements AutoCloseable {
-  /** The name of the adapter for the broker of Payara Server. */
+  /** The name of the adapter for the broker of Payara Server and GlassFish. */
   static final String BUILT_IN = "jmsra";
 
   private static final Logger LOG = System.getLogger(PayaraMessaging.class.getName());
@@ -22,22 +22,32 @@ public final class PayaraMessaging implements AutoCloseable {
   private final PayaraObject descriptorsAreRead =
       PayaraObject.statics("org.glassfish.internal.deployment.Deployment")
           .get("AFTER_APPLICATION_CLASSLOADER_CREATION");
-  private final DefaultConnectionFactory defaultFactory = new DefaultConnectionFactory(this::name);
 
-  private PayaraMessaging(ResourceAdapter adapter) {
+  /** Empty in a server with a broker, which serves the default connection factory itself. */
+  private final Optional<DefaultConnectionFactory> defaultFactory;
+
+  private PayaraMessaging(ResourceAdapter adapter, boolean hasBroker) {
     this.adapter = adapter;
+    this.defaultFactory =
+        hasBroker ? Optional.empty() : Optional.of(new DefaultConnectionFactory(this::name));
   }
 
-  /** Begins to serve the applications that are deployed from now on, unless Payara has a broker. */
-  public static Optional<PayaraMessaging> start(ResourceAdapter adapter) {
+  /**
+   * Begins to serve the applications that are deployed from now on.
+   *
+   * @param replacesBroker whether to do that even if the server has a broker
+   */
+  public static Optional<PayaraMessaging> start(ResourceAdapter adapter, boolean replacesBroker) {
     try {
-      if (PayaraObject.statics("com.sun.appserv.connectors.internal.api.ConnectorsUtil")
-          .call("belongsToSystemRA", BUILT_IN)
-          .isTrue()) {
+      boolean hasBroker =
+          PayaraObject.statics("com.sun.appserv.connectors.internal.api.ConnectorsUtil")
+              .call("belongsToSystemRA", BUILT_IN)
+              .isTrue();
+      if (hasBroker && !replacesBroker) {
         return Optional.empty();
       }
-      PayaraMessaging messaging = new PayaraMessaging(adapter);
-      messaging.defaultFactory.bind();
+      PayaraMessaging messaging = new PayaraMessaging(adapter, hasBroker);
+      messaging.defaultFactory.ifPresent(DefaultConnectionFactory::bind);
       messaging.events.call("register", messaging.listener);
       return Optional.of(messaging);
     } catch (IllegalStateException e) {
@@ -74,7 +84,7 @@ public final class PayaraMessaging implements AutoCloseable {
   public void close() {
     try {
       events.call("unregister", listener);
-      defaultFactory.unbind();
+      defaultFactory.ifPresent(DefaultConnectionFactory::unbind);
     } catch (IllegalStateException e) {
       LOG.log(Level.DEBUG, "the server has removed the default connection factory itself", e);
     }

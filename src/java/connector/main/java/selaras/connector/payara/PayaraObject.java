@@ -16,11 +16,23 @@ import java.util.List;
  * @param value the object, which may be null; a {@link Class} stands for its static members
  */
 public record PayaraObject(Object value) {
+  /** A class that the OSGi bundle of the transaction manager exports. */
+  private static final String EXPORTED = "com.sun.jts.jta.TransactionManagerImpl";
+
   public static Class<?> type(String name) {
     try {
-      return Class.forName(name, false, PayaraObject.class.getClassLoader());
+      return load(name, PayaraObject.class.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("this server has no " + name, e);
+    }
+  }
+
+  /** Payara Server hides most of its transaction manager from everyone but that bundle's loader. */
+  private static Class<?> load(String name, ClassLoader own) throws ClassNotFoundException {
+    try {
+      return Class.forName(name, false, own);
+    } catch (ClassNotFoundException hidden) {
+      return Class.forName(name, false, Class.forName(EXPORTED, false, own).getClassLoader());
     }
   }
 
@@ -108,9 +120,9 @@ public record PayaraObject(Object value) {
     return (Boolean) value;
   }
 
-  /** Returns this string, or an empty one for null. */
+  /** Returns this string or JNDI name, or an empty string for null. */
   String text() {
-    return value == null ? "" : (String) value;
+    return value == null ? "" : value.toString();
   }
 
   boolean isA(String className) {
@@ -126,10 +138,11 @@ public record PayaraObject(Object value) {
     return value instanceof Class<?> type ? type : value.getClass();
   }
 
+  /** Some of Payara's fields end with an underscore, which GlassFish has dropped. */
   private Field field(String name) {
     for (Class<?> type = owner(); type != null; type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
-        if (field.getName().equals(name)) {
+        if (field.getName().equals(name) || field.getName().equals(name + "_")) {
           field.setAccessible(true);
           return field;
         }

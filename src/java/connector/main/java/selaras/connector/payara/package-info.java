@@ -7,5 +7,8 @@
  * Server, and nothing serves {@code java:comp/DefaultJMSConnectionFactory}. Deploying this adapter
  * under that name does not help, since Payara then ignores its inbound side. So {@code
  * PayaraMessaging} takes the place of the missing broker.
+ *
+ * <p>Payara Server and GlassFish have the same internals, and a broker. There, {@code
+ * PayaraMessaging} takes its place only if the operator sets {@code replaceBroker}.
  */
 package selaras.connector.payara;
