@@ -64,7 +64,7 @@
     <!-- whether a test fails that would be skipped; see LeftOutTests -->
     <strict>false</strict>
     <skipLinters>true</skipLinters>
-    <!-- WildFly and Open Liberty, which only the tests before a release need -->
+    <!-- other application servers, which only the tests before a release need -->
     <skipServers>true</skipServers>
     <!-- target/selaras-VERSION.tar.gz -->
     <release.skip>false</release.skip>

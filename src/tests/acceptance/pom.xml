@@ -17,6 +17,8 @@
     <own-nodes.skip>true</own-nodes.skip>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>25.0.0.12</openliberty.version>
+    <glassfish.version>8.0.0</glassfish.version>
+    <payara-server.version>6.2025.9</payara-server.version>
     <atomikos.version>6.0.0</atomikos.version>
     <artemis.version>2.57.0</artemis.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
@@ -370,8 +372,22 @@
                   <artifactId>openliberty-runtime</artifactId>
                   <version>${openliberty.version}</version>
                   <type>zip</type>
-                  <!-- the directory in the archive has no version -->
+                  <!-- the directories in these archives lack the full version -->
                   <outputDirectory>${finished}/servers/openliberty-${openliberty.version}</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.glassfish.main.distributions</groupId>
+                  <artifactId>glassfish</artifactId>
+                  <version>${glassfish.version}</version>
+                  <type>zip</type>
+                  <outputDirectory>${finished}/servers/glassfish-${glassfish.version}</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>fish.payara.distributions</groupId>
+                  <artifactId>payara</artifactId>
+                  <version>${payara-server.version}</version>
+                  <type>zip</type>
+                  <outputDirectory>${finished}/servers/payara-${payara-server.version}</outputDirectory>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${finished}/servers</outputDirectory>
@@ -410,7 +426,9 @@
           <systemPropertyVariables>
             <!-- the directories in target/servers -->
             <selaras.wildfly>wildfly-${wildfly.version}</selaras.wildfly>
-            <selaras.openliberty>openliberty-${openliberty.version}</selaras.openliberty>
+            <selaras.openliberty>openliberty-${openliberty.version}/wlp</selaras.openliberty>
+            <selaras.glassfish>glassfish-${glassfish.version}/glassfish8</selaras.glassfish>
+            <selaras.payara-server>payara-${payara-server.version}/payara6</selaras.payara-server>
             <junit.jupiter.execution.parallel.mode.classes.default>${it.classes}</junit.jupiter.execution.parallel.mode.classes.default>
             <!-- without it, each class that waits for a future lets another one begin -->
             <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>

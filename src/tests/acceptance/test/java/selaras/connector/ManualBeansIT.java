@@ -41,6 +41,8 @@ final class ManualBeansIT {
 
         @Inject Accounts accounts;
         @Inject Shop shop;
+        @jakarta.annotation.Resource(lookup = "jms/shop") jakarta.jms.ConnectionFactory factory;
+        @jakarta.annotation.Resource(lookup = "jms/invoices") jakarta.jms.Queue invoices;
         @PersistenceContext EntityManager database;
 
         @POST @Path("order") public void order(@PathParam("name") String name) {
@@ -51,6 +53,11 @@ final class ManualBeansIT {
 
         @POST @Path("deposit") public void deposit(@PathParam("name") String name) {
           accounts.deposit(name, 10);
+        }
+
+        @GET @Path("queue") public String queue() throws jakarta.jms.JMSException {
+          factory.createContext().close();
+          return invoices.getQueueName();
         }
 
         @GET public String balance(@PathParam("name") String name) {
@@ -90,9 +97,11 @@ final class ManualBeansIT {
   private static Path commands(Path home) throws IOException {
     Stream<String> pool =
         TRANSACTIONS.code("# before-boot").lines().filter(it -> it.startsWith("create-connector"));
-    String adapter = "deploy " + Path.of("target", "selaras.rar").toAbsolutePath();
-    return Files.write(
-        home.resolve("after-boot"), Stream.concat(Stream.of(adapter), pool).toList());
+    String adapter =
+        ManualPage.of("docs/reference/jakarta-ee.md")
+            .code("create-admin-object")
+            .replace("selaras.rar", "" + Path.of("target", "selaras.rar").toAbsolutePath());
+    return Files.write(home.resolve("after-boot"), Stream.concat(adapter.lines(), pool).toList());
   }
 
   private static Path application(Path home) throws IOException {
@@ -147,6 +156,11 @@ final class ManualBeansIT {
 
     assertThat(node.get(1, "/queue/consume/printed-books?wait_ms=14000").ok().text())
         .contains("invoice 7");
+  }
+
+  @Test
+  void resourcesOfTheServer_areInjected() {
+    assertThat(shop.get(1, "/shop/ann/queue").ok().text()).isEqualTo("invoices");
   }
 
   @Test

@@ -1,0 +1,8 @@
+package selaras.connector;
+
+/** Follows the manual on GlassFish. */
+class GlassFishIT extends DomainCases {
+  GlassFishIT() {
+    super("glassfish");
+  }
+}
