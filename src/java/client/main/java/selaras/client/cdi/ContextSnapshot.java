@@ -2,9 +2,12 @@ package selaras.client.cdi;
 
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -17,13 +20,15 @@ import selaras.client.handler.HandlerContext;
  */
 final class ContextSnapshot implements HandlerContext {
   private static final System.Logger LOG = System.getLogger("selaras.client");
+  private static final int SETUP_ATTEMPTS = 20;
+  private static final Duration SETUP_PAUSE = Duration.ofMillis(50);
 
   private final Object service;
   private final Method createProxy;
   private final Executor original;
   private final Lock usingOriginal = new ReentrantLock();
 
-  private ContextSnapshot(Object service) throws ReflectiveOperationException {
+  ContextSnapshot(Object service) throws ReflectiveOperationException {
     this.service = service;
     this.createProxy =
         Class.forName("jakarta.enterprise.concurrent.ContextService")
@@ -53,9 +58,28 @@ final class ContextSnapshot implements HandlerContext {
     }
   }
 
+  /**
+   * GlassFish fails to set up a context at the moment when it records a deployment. Waiting for up
+   * to a second keeps that from using up the attempts of the first messages.
+   */
   @Override
   public void execute(Runnable task) {
-    copy().execute(task);
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    for (int attempt = 1; !hasBegun.get(); attempt++) {
+      try {
+        copy()
+            .execute(
+                () -> {
+                  hasBegun.set(true);
+                  task.run();
+                });
+      } catch (RuntimeException e) {
+        if (hasBegun.get() || attempt == SETUP_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(SETUP_PAUSE.toNanos());
+      }
+    }
   }
 
   /** A server may keep the current transaction in a snapshot, so threads must not share one. */
