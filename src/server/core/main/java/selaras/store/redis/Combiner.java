@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -48,6 +49,7 @@ abstract class Combiner<C, R> {
   static final int TIMEOUTS_OF_A_BATCH = 3;
 
   private final Semaphore batches;
+  private final Semaphore alone = new Semaphore(1);
   private final int batchMax;
   private final Executor callbacks;
   private final FairQueue<Call> waiting =
@@ -76,6 +78,11 @@ abstract class Combiner<C, R> {
 
   /** Runs the calls, and returns one result for each, in their order. */
   abstract List<R> runBatch(List<C> calls);
+
+  /** Returns how long a batch waits for the one in flight, before it runs beside that. */
+  Duration waitForOthers() {
+    return Duration.ZERO;
+  }
 
   abstract Flow flowOf(C call);
 
@@ -171,16 +178,29 @@ abstract class Combiner<C, R> {
    */
   private void carryOutNext(Object owner) {
     List<Call> calls;
+    boolean isAlone = awaitOthers();
     try {
       calls = next();
       if (!calls.isEmpty()) {
         carryOut(calls);
       }
     } finally {
+      alone.release(isAlone ? 1 : 0);
       batches.release();
       wakeFirst();
     }
     reply(calls, owner);
+  }
+
+  /** A full batch does not wait, since throughput then matters more than the time of a call. */
+  private boolean awaitOthers() {
+    long nanos = waiting.size() < batchMax ? waitForOthers().toNanos() : 0;
+    try {
+      return alone.tryAcquire() || alone.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private List<Call> next() {

@@ -46,6 +46,9 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   private static final CommandArguments ASKING = new CommandArguments(Command.ASKING);
   private static final int BATCH_MAX = 64;
 
+  /** Longer than a round trip with small messages takes on network disks. */
+  private static final Duration WINDOW_WAIT = Duration.ofMillis(10);
+
   /** The bytes that the operating system always buffers for a connection without unsent data. */
   private static final int ALWAYS_BUFFERED = 16 << 10;
 
@@ -197,6 +200,15 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
       requests.get(i).learnCost(replies.get(i));
     }
     return replies;
+  }
+
+  /**
+   * Only one round trip at a time can overlap the syncs. A second one beside it would wait for two
+   * syncs in a row, and its first would also hold back the other's confirmation.
+   */
+  @Override
+  Duration waitForOthers() {
+    return syncOverlap().orElse(null) == SyncOverlap.ON ? WINDOW_WAIT : Duration.ZERO;
   }
 
   @Override

@@ -60,6 +60,32 @@ class CombinerTest {
   }
 
   @Test
+  void run_batchWaitsForTheOneInFlight_takesTheCallsThatArriveMeanwhile() throws Exception {
+    Combiner<Integer, Integer> combiner = combiner(2, 4, this::doubled, Runnable::run, LONG);
+    List<CompletableFuture<Integer>> calls = new ArrayList<>(List.of(start(combiner, 0)));
+    firstBegun.await();
+    for (int i = 1; i <= 3; i++) {
+      calls.add(start(combiner, i));
+      awaitWaiting(combiner, i);
+    }
+    firstMayEnd.countDown();
+
+    calls.forEach(CompletableFuture::join);
+    assertThat(batches).containsExactly(List.of(0), List.of(1, 2, 3));
+  }
+
+  @Test
+  void run_batchInFlightTakesTooLong_theNextRunsBesideIt() throws Exception {
+    UnaryOperator<List<Integer>> onlyFirstIsSlow = it -> it.contains(0) ? doubled(it) : it;
+    var combiner = combiner(2, 4, onlyFirstIsSlow, Runnable::run, Duration.ofMillis(10));
+    CompletableFuture<Integer> first = start(combiner, 0);
+    firstBegun.await();
+
+    assertThat(combiner.run(1, LONG)).isOne();
+    assertThat(first).isNotDone();
+  }
+
+  @Test
   void run_batchFails_eachOfItsCallsFailsAndTheNextIsCarriedOut() throws Exception {
     Combiner<Integer, Integer> combiner = combiner(1, 4, this::doubled, Runnable::run);
     CompletableFuture<Integer> first = start(combiner, 0);
@@ -394,7 +420,21 @@ class CombinerTest {
 
   private static Combiner<Integer, Integer> combiner(
       int inFlightMax, int batchMax, UnaryOperator<List<Integer>> batch, Executor callbacks) {
+    return combiner(inFlightMax, batchMax, batch, callbacks, Duration.ZERO);
+  }
+
+  private static Combiner<Integer, Integer> combiner(
+      int inFlightMax,
+      int batchMax,
+      UnaryOperator<List<Integer>> batch,
+      Executor callbacks,
+      Duration waitForOthers) {
     return new Combiner<>(inFlightMax, batchMax, callbacks) {
+      @Override
+      Duration waitForOthers() {
+        return waitForOthers;
+      }
+
       @Override
       List<Integer> runBatch(List<Integer> calls) {
         return batch.apply(calls);

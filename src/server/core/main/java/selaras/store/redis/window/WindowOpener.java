@@ -22,7 +22,7 @@ import selaras.store.SyncOverlap;
 
 /**
  * The one connection on which the master's own node opens {@linkplain FsyncWindow windows}. One
- * round trip at a time borrows it. The others do not wait for it, and sync in the ordinary way.
+ * round trip at a time borrows it. One that finds it taken syncs in the ordinary way.
  *
  * <p>Thread-safe. One object serves one epoch. After any failure, the connection is replaced in the
  * background.
