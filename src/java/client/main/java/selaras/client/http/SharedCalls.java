@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Combines calls that have a single entry and are made at about the same time: entries that arrive
@@ -38,14 +39,25 @@ public final class SharedCalls<T> {
   /** The longest wait for the callers of the previous call. */
   private static final long MAX_RETURN_NANOS = 1_000_000;
 
+  /** From this score on, callers count as sending in a loop. The score is at most twice as high. */
+  private static final int LOOPING_RETURNS = 8;
+
+  /** How many calls of callers that do not loop may be in flight before they share one. */
+  private static final int MAX_UNSHARED = 8;
+
   private final boolean awaitsCallers;
   private final Comparator<Entry<T>> order;
+  private final LongSupplier nanos;
   private final DelayedTasks delayedTasks;
   private final Function<List<T>, CompletableFuture<Answer>> call;
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry<T>> waiting = new ArrayDeque<>();
   private int callsInFlight;
   private long latestCallNanos;
+  private long latestResponse;
+
+  /** Rises with each entry that closely follows a response, and falls with any other. */
+  private int returns;
 
   /** Set while an entry waits for the call in flight. */
   private Future<?> overdue;
@@ -56,24 +68,23 @@ public final class SharedCalls<T> {
   /** Set while entries wait for others. */
   private Future<?> gathered;
 
-  private record Entry<T>(T content, CompletableFuture<Answer> answer, long arrived) {
-    Entry(T content) {
-      this(content, new CompletableFuture<>(), System.nanoTime());
-    }
-  }
+  private record Entry<T>(T content, CompletableFuture<Answer> answer, long arrived) {}
 
   /**
    * @param call sends entries. The response to several has their results in the same order
    */
   public SharedCalls(DelayedTasks delayedTasks, Function<List<T>, CompletableFuture<Answer>> call) {
-    this(delayedTasks, call, false, Comparator.comparingInt(any -> 0));
+    this(delayedTasks, call, false, Comparator.comparingInt(any -> 0), System::nanoTime);
   }
 
-  private SharedCalls(
+  SharedCalls(
       DelayedTasks delayedTasks,
       Function<List<T>, CompletableFuture<Answer>> call,
       boolean awaitsCallers,
-      Comparator<T> order) {
+      Comparator<T> order,
+      LongSupplier nanos) {
+    this.nanos = nanos;
+    this.latestResponse = nanos.getAsLong() - MAX_RETURN_NANOS;
     this.order = Comparator.comparing(Entry::content, order);
     this.delayedTasks = delayedTasks;
     this.call = call;
@@ -81,9 +92,10 @@ public final class SharedCalls<T> {
   }
 
   /**
-   * Returns calls for threads that each wait for their response, and may then send again. These
-   * would split into two groups that take turns. So if there are several, a call waits for those of
-   * the previous one: half as long as that took, and a millisecond at most.
+   * Returns calls for threads that each wait for their response. Their entries are sent at once,
+   * unless the threads send in a loop. These would split into two groups that take turns, so a call
+   * then waits for the callers of the previous one: half as long as that took, and a millisecond at
+   * most.
    *
    * @param order that of the entries in a call. Any will do, since their callers wait side by side
    */
@@ -91,19 +103,22 @@ public final class SharedCalls<T> {
       DelayedTasks delayedTasks,
       Function<List<T>, CompletableFuture<Answer>> call,
       Comparator<T> order) {
-    return new SharedCalls<>(delayedTasks, call, true, order);
+    return new SharedCalls<>(delayedTasks, call, true, order, System::nanoTime);
   }
 
   /** Sends an entry, alone or with others, and returns the response for it. */
   public CompletableFuture<Answer> send(T content) {
-    Entry<T> entry = new Entry<>(content);
+    Entry<T> entry = new Entry<>(content, new CompletableFuture<>(), nanos.getAsLong());
     lock.lock();
     try {
       waiting.add(entry);
+      returns += entry.arrived() - latestResponse < MAX_RETURN_NANOS ? 1 : -1;
+      returns = Math.max(0, Math.min(returns, 2 * LOOPING_RETURNS));
       if (waiting.size() < awaited) {
         return entry.answer();
       }
-      if (callsInFlight > 0 && waiting.size() < LARGEST) {
+      int unshared = awaitsCallers && !areCallersLooping() ? MAX_UNSHARED : 1;
+      if (callsInFlight >= unshared && waiting.size() < LARGEST) {
         if (overdue == null) {
           overdue = delayedTasks.after(LONGEST_WAIT, this::sendWaiting);
         }
@@ -114,6 +129,10 @@ public final class SharedCalls<T> {
     }
     sendWaiting();
     return entry.answer();
+  }
+
+  private boolean areCallersLooping() {
+    return awaitsCallers && returns >= LOOPING_RETURNS;
   }
 
   /** Does the same after a few milliseconds, unless a call is sent before or is full. */
@@ -127,7 +146,7 @@ public final class SharedCalls<T> {
   }
 
   private CompletableFuture<Answer> gather(T content, boolean needsTimer) {
-    Entry<T> entry = new Entry<>(content);
+    Entry<T> entry = new Entry<>(content, new CompletableFuture<>(), nanos.getAsLong());
     lock.lock();
     try {
       waiting.add(entry);
@@ -149,7 +168,7 @@ public final class SharedCalls<T> {
   private void sendUnlessMoreCome() {
     lock.lock();
     try {
-      long now = System.nanoTime();
+      long now = nanos.getAsLong();
 
       long left =
           waiting.isEmpty()
@@ -195,12 +214,12 @@ public final class SharedCalls<T> {
     } finally {
       lock.unlock();
     }
-    long begun = System.nanoTime();
+    long begun = nanos.getAsLong();
     CompletableFuture<Answer> sent = call(batch);
     sent.whenComplete(
         (answer, failure) -> {
           try {
-            sendNext(failure == null ? batch.size() : 0, System.nanoTime() - begun);
+            sendNext(failure == null ? batch.size() : 0, nanos.getAsLong() - begun);
           } finally {
             answered(batch, answer, failure);
           }
@@ -222,14 +241,15 @@ public final class SharedCalls<T> {
     try {
       callsInFlight--;
       latestCallNanos = callNanos;
+      latestResponse = nanos.getAsLong();
       int all = Math.min(callers + waiting.size(), LARGEST);
-      if (awaitsCallers && callers > 0 && all > 1 && callsInFlight == 0 && gathered == null) {
+      if (areCallersLooping() && callers > 0 && all > 1 && callsInFlight == 0 && gathered == null) {
         awaited = all;
         Duration atMost = Duration.ofNanos(Math.min(callNanos / 2, MAX_RETURN_NANOS));
         gathered = delayedTasks.afterOrAtClose(atMost, this::sendWaiting);
         return;
       }
-      if (overdue == null) {
+      if (overdue == null || (areCallersLooping() && callsInFlight > 0)) {
         return;
       }
     } finally {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import selaras.testing.Eventually;
 
 /** Entries that are sent while a call is in flight share the next one. */
 final class SharedCallsTest {
+  private final AtomicLong clock = new AtomicLong();
   private volatile boolean timersFire = true;
   private final DelayedTasks delayedTasks = new DelayedTasks(Optional.of(this::runIfTimersFire));
   private final List<List<Integer>> calls = new CopyOnWriteArrayList<>();
@@ -105,10 +107,25 @@ final class SharedCallsTest {
     Eventually.holds("it is sent", Duration.ofSeconds(30), () -> calls.equals(List.of(List.of(1))));
   }
 
+  private SharedCalls<Integer> ofThreads(DelayedTasks timers) {
+    return new SharedCalls<>(timers, this::call, true, Comparator.naturalOrder(), clock::get);
+  }
+
+  /** Returns calls whose one caller has sent in a loop so far. */
+  private SharedCalls<Integer> looping(DelayedTasks timers) {
+    SharedCalls<Integer> ofThreads = ofThreads(timers);
+    for (int i = 0; i < 20; i++) {
+      ofThreads.send(0);
+      answers.remove(0).complete(answer(200, new JsonObject()));
+    }
+    calls.clear();
+    return ofThreads;
+  }
+
   @Test
   void blockedCallers_thatSendAgain_shareACallWithThoseThatWaited() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
-      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call, Comparator.naturalOrder());
+      var ofThreads = looping(frozen);
       ofThreads.send(1).thenRun(() -> ofThreads.send(4));
       ofThreads.send(3);
       ofThreads.send(2);
@@ -118,9 +135,36 @@ final class SharedCallsTest {
   }
 
   @Test
+  void blockedCallers_thatComeAtTheirOwnTimes_shareOnlyInABurst() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      IntStream.rangeClosed(1, 10).forEach(ofThreads::send);
+      assertThat(calls).hasSize(8);
+      answers.get(0).complete(answer(200, new JsonObject()));
+      assertThat(calls).hasSize(9).last().isEqualTo(List.of(9, 10));
+    }
+  }
+
+  @Test
+  void blockedCallers_thatBeginToLoop_mergeIntoOneCall() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      IntStream.rangeClosed(1, 4).forEach(it -> sendInALoop(ofThreads, it));
+      for (int call = 0; call < 20; call++) {
+        answers.get(call).complete(answer(200, new JsonObject()));
+      }
+      assertThat(calls).last().isEqualTo(List.of(1, 2, 3, 4));
+    }
+  }
+
+  private static void sendInALoop(SharedCalls<Integer> calls, int entry) {
+    calls.send(entry).thenRun(() -> sendInALoop(calls, entry));
+  }
+
+  @Test
   void blockedCaller_alone_neverWaits() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
-      var ofThreads = SharedCalls.ofBlockedCallers(frozen, this::call, Comparator.naturalOrder());
+      var ofThreads = looping(frozen);
       ofThreads.send(1);
       answers.get(0).complete(answer(200, new JsonObject()));
       ofThreads.send(2);
@@ -131,8 +175,7 @@ final class SharedCallsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void blockedCaller_thatDoesNotSendAgain_holdsNobodyUp(boolean isClosed) {
-    var ofThreads =
-        SharedCalls.ofBlockedCallers(delayedTasks, this::call, Comparator.naturalOrder());
+    var ofThreads = looping(delayedTasks);
     ofThreads.send(1);
     ofThreads.send(2);
     if (isClosed) {
