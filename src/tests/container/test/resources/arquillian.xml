@@ -4,6 +4,8 @@
   </defaultProtocol>
   <container qualifier="payara" default="true">
     <configuration>
+      <!-- otherwise Arquillian passes an option that starts Hazelcast after all -->
+      <property name="clusterEnabled">true</property>
       <property name="extraMicroOptions">${selaras.payara.options}</property>
     </configuration>
   </container>

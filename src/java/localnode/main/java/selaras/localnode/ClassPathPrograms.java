@@ -7,6 +7,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +61,11 @@ record ClassPathPrograms(Path java, Map<String, String> settings) implements Nod
     all.forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-jar", server().toString(), "--port", wiring.get("node.port")));
     command.addAll(List.of("--logproperties", "payara/logging.properties"));
+    String host = all.getOrDefault("api.bind.host", "127.0.0.1");
+    Files.writeString(
+        home.resolve("payara/preboot.asadmin"),
+        "\n" + PayaraOptions.listeningOn(host),
+        StandardOpenOption.APPEND);
     command.addAll(List.of("--prebootcommandfile", "payara/preboot.asadmin"));
     command.addAll(List.of("--postdeploycommandfile", "payara/postdeploy.asadmin"));
     command.addAll(List.of("--deploy", "selaras.war", "--contextroot", "/"));

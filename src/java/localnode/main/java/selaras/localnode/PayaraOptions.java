@@ -7,11 +7,14 @@ import java.nio.file.Path;
 
 /** The arguments for a Payara Micro that tests an application, and the files that they name. */
 final class PayaraOptions {
-  private static final String ON_LOOPBACK =
-      "set configs.config.server-config.network-config.network-listeners.network-listener"
-          + ".http-listener.address=127.0.0.1";
-
   private PayaraOptions() {}
+
+  /** Returns the command that binds Payara's HTTP port to one address. */
+  static String listeningOn(String host) {
+    return "set configs.config.server-config.network-config.network-listeners.network-listener"
+        + ".http-listener.address="
+        + host;
+  }
 
   static String forNode(String address) {
     try {
@@ -23,7 +26,7 @@ final class PayaraOptions {
           " ",
           "--nohazelcast",
           "--systemproperties " + write(home, "system.properties", "selaras.nodes=" + address),
-          "--prebootcommandfile " + write(home, "before-boot", ON_LOOPBACK),
+          "--prebootcommandfile " + write(home, "before-boot", listeningOn("127.0.0.1")),
           // with --deploy, the adapter would come after the application that needs it
           "--postbootcommandfile " + write(home, "after-boot", "deploy " + adapter));
     } catch (IOException e) {

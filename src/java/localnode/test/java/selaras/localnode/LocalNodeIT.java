@@ -1,10 +1,13 @@
 package selaras.localnode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -81,6 +84,10 @@ final class LocalNodeIT {
       assertThat(address).matches("http://127\\.0\\.0\\.1:\\d+");
       node = new Api(URI.create(address).getPort());
       node.get(1, "/lock/invoice-7").ok();
+      var otherLoopback = new InetSocketAddress("127.0.0.2", URI.create(address).getPort());
+      try (Socket socket = new Socket()) {
+        assertThatIOException().isThrownBy(() -> socket.connect(otherLoopback, 1_000));
+      }
     } finally {
       program.destroyForcibly();
     }

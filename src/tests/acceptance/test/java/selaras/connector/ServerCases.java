@@ -62,7 +62,7 @@ abstract class ServerCases {
   @Test
   void recipe_runsTheGuidesExamples() throws Exception {
     Path javaHome = javaHome();
-    try (OwnNode node = new OwnNode(Map.of("api.bind_host", "127.0.0.1"));
+    try (OwnNode node = new OwnNode(Map.of("api.bind.host", "127.0.0.1"));
         RealPostgres database = new RealPostgres();
         InstalledServer server = new InstalledServer(name, javaHome, address(node));
         JobApplication jobs =
