@@ -149,12 +149,12 @@ public record Answer(
   /**
    * Returns whether the refusal is for this moment or this token, so another attempt may differ.
    */
-  boolean isPassingRefusal() {
+  public boolean isPassingRefusal() {
     return isUnauthorized() || status == 429;
   }
 
   /** A subscription then tries another node, which may know the token. */
-  boolean isUnauthorized() {
+  public boolean isUnauthorized() {
     return status == 401;
   }
 

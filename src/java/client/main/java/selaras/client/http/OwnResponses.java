@@ -28,7 +28,7 @@ final class OwnResponses {
           entry("semaphore", List.of("lock_id", "resource_id")),
           entry("session", List.of("session_id")),
           entry("queue", List.of("queue")),
-          entry("queues", List.of("queues", "queue", "options", "pools")),
+          entry("queues", List.of("queues", "queue", "options", "pools", "discards")),
           entry("receive", List.of("results")),
           entry("job", List.of("job_id")),
           entry("jobs", List.of("jobs", "sampled", "rerun")),

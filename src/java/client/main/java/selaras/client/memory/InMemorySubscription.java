@@ -59,7 +59,7 @@ public final class InMemorySubscription implements Dialogue {
     steps.execute(
         () -> {
           entries(note, "credit").forEach(it -> spend(it.getAsJsonObject()));
-          entries(note, "end").forEach(it -> endGrant(it.getAsJsonObject().get("pool").getAsInt()));
+          entries(note, "end").forEach(it -> end(it.getAsJsonObject()));
           entries(note, "drop").forEach(it -> queues.remove(it.getAsInt()));
           entries(note, "drop").forEach(it -> numbers.remove(it.getAsInt()));
         });
@@ -100,6 +100,20 @@ public final class InMemorySubscription implements Dialogue {
 
   private static boolean isOfOneQueue(JsonObject grant) {
     return grant.getAsJsonArray("queues").size() == 1 && !grant.has("limits");
+  }
+
+  /** A grant that waits for an acknowledgement to carry it can be ended before it arrives. */
+  private void end(JsonObject grant) {
+    int pool = grant.get("pool").getAsInt();
+    long number = grant.get("number").getAsLong();
+    long latest = numbers.getOrDefault(pool, 0L);
+    if (number > latest) {
+      numbers.put(pool, number);
+      grant.addProperty("waited_ms", 0);
+      listener.heard("{\"results\":[" + grant + "]}", List.of());
+    } else if (number == latest) {
+      endGrant(pool);
+    }
   }
 
   private void endGrant(int pool) {

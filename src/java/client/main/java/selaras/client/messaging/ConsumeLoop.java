@@ -194,18 +194,26 @@ public final class ConsumeLoop {
 
   private Demand demandFor(int max) {
     Duration usual = settings.pollWait();
-    Duration proposed = knowsQueue ? usual : shorter(Demand.TRUSTING_WAIT, usual);
-    Duration wait = recipient.pollWait(proposed);
-    Patience patience =
-        !wait.equals(proposed)
-            ? Patience.NONE
-            : recipient.letsCreditStand() ? Patience.STANDING : Patience.PATIENT;
+    Duration wait = knowsQueue ? usual : shorter(Demand.TRUSTING_WAIT, usual);
+    Optional<Duration> left = recipient.timeLeft();
+    if (left.isPresent()) {
+      return new Demand(source.terms(), max, shorter(left.get(), usual), Patience.NONE);
+    }
+    Patience patience = recipient.letsCreditStand() ? Patience.STANDING : Patience.PATIENT;
     return new Demand(source.terms(), max, wait, patience);
   }
 
   /** Returns whether messages of a standing grant wait for the next poll. */
   public boolean hasArrivals() {
     return seat.hasArrivals();
+  }
+
+  /** Lets the poll in flight have up to so many messages, since the recipient has more room now. */
+  public void widenPoll(int max) {
+    Demand last = poll;
+    if (last != null) {
+      seat.widen(last, max);
+    }
   }
 
   /** See {@link Seat#recall}. */

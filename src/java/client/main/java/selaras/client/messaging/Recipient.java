@@ -1,6 +1,7 @@
 package selaras.client.messaging;
 
 import java.time.Duration;
+import java.util.Optional;
 import selaras.client.http.Answer;
 
 /**
@@ -31,14 +32,9 @@ public interface Recipient {
     return Math.max(1, room(unsettled));
   }
 
-  /**
-   * Returns how long the poll for which there is room waits at its node. Any other wait than the
-   * proposed one means that somebody needs the response on time.
-   *
-   * @param proposed the wait that the loop would choose
-   */
-  default Duration pollWait(Duration proposed) {
-    return proposed;
+  /** Returns when somebody needs the response to the next poll, or empty if there is no hurry. */
+  default Optional<Duration> timeLeft() {
+    return Optional.empty();
   }
 
   /** Returns whether it handles its messages one after the other, although it holds several. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import selaras.client.http.Answer;
 import selaras.client.http.NoAnswerException;
@@ -41,8 +42,8 @@ public final class CreditPool {
   /** The queues as the node gets them, or null after a change. */
   private JsonArray queues;
 
-  /** The responses that have not been taken. Only after that is the free capacity known. */
-  private int untaken;
+  /** The withdrawals, and the responses after whose taking the free capacity is known. */
+  private int awaited;
 
   /** Whether a queue has joined a worker pool since its latest grant. */
   private boolean hasGrown;
@@ -89,21 +90,22 @@ public final class CreditPool {
     }
   }
 
-  void awaitTaking(Demand served) {
+  /** Holds back the next grant of a worker pool, until all of its seats can compete for it. */
+  void await(CompletableFuture<?> end) {
     if (concurrency > 0) {
-      untaken++;
-      served.taken.thenRun(
+      awaited++;
+      end.thenRun(
           () ->
               subscription.steps.execute(
                   () -> {
-                    untaken--;
+                    awaited--;
                     advance();
                   }));
     }
   }
 
   void advance() {
-    if (open != null || untaken > 0) {
+    if (open != null || awaited > 0) {
       return;
     } else if (seats.isEmpty()) {
       subscription.drop(this);
@@ -154,6 +156,7 @@ public final class CreditPool {
   void responded(Map<String, Answer> responses, int nextLease) {
     OutgoingGrant grant = open;
     open = nextLease == 0 ? null : grant;
+    grant.isAnswered = true;
     responses.forEach(
         (queue, response) -> {
           if (grant.seats.containsKey(queue)) {
@@ -169,7 +172,7 @@ public final class CreditPool {
     OutgoingGrant grant = open;
     open = null;
     grant.hasFailed = true;
-    grant.seats.values().forEach(it -> it.failed(grant, why));
+    grant.seats.values().forEach(it -> await(it.failed(grant, why)));
     serveSeatsOf(grant);
   }
 

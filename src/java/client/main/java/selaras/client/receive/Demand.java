@@ -29,7 +29,9 @@ public final class Demand {
   /** The queue as an entry of a grant. */
   final JsonObject terms;
 
-  final int max;
+  /** Only its seat raises it. */
+  volatile int max;
+
   final Patience patience;
   final CompletableFuture<Void> taken = new CompletableFuture<>();
   private final CompletableFuture<Answer> answer = new CompletableFuture<>();

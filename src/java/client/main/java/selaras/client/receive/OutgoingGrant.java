@@ -52,6 +52,9 @@ final class OutgoingGrant {
 
   boolean hasFailed;
 
+  /** Whether its node has sent any result, or has said that it leases nothing. */
+  boolean isAnswered;
+
   /** Whether its call waits for less time than it has. */
   private boolean isShortened;
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
+import selaras.client.http.CallTimeouts;
 import selaras.client.http.NoAnswerException;
 import selaras.client.receive.Demand.Patience;
 
@@ -20,6 +21,9 @@ import selaras.client.receive.Demand.Patience;
 public final class Seat {
   /** How long an ended demand waits for its response, which saves a withdrawal. */
   private static final Duration LAST_RESPONSE = Duration.ofMillis(100);
+
+  /** Longer than a grant takes to fail at a silent node. */
+  private static final Duration MAX_FAILURE_GAP = Duration.ofSeconds(30);
 
   /** The total is raised in steps of this part of a demand, or each message would cost a note. */
   private static final int STEPS_PER_DEMAND = 4;
@@ -90,6 +94,11 @@ public final class Seat {
             pool.takeTerms(this, asked.terms);
           }
         });
+  }
+
+  /** Raises the maximum of a demand that is still open, so that a standing grant gets credit. */
+  public void widen(Demand asked, int max) {
+    change(() -> asked.max = Math.max(asked.max, max));
   }
 
   /** Asks for the response to a demand now, and cancels it unless that comes soon. */
@@ -210,17 +219,18 @@ public final class Seat {
     subscription.afterOrAtClose(pauses.next(), () -> change(() -> holds--));
   }
 
-  void failed(OutgoingGrant its, NoAnswerException why) {
-    if (its.equals(grant) && why.mayHaveBeenApplied()) {
-      giveUpGrant();
-    }
+  /** Returns the end of the first attempt to withdraw what the grant may have leased. */
+  CompletableFuture<?> failed(OutgoingGrant its, NoAnswerException why) {
+    boolean mayHaveLeased = its.equals(grant) && why.mayHaveBeenApplied();
+    var withdrawn = mayHaveLeased ? giveUpGrant() : CompletableFuture.completedFuture(null);
     failDemandIfLasting(why);
+    return withdrawn;
   }
 
   private void failDemandIfLasting(Throwable why) {
     long now = System.nanoTime();
     long timeout = occupant.timeout().toNanos();
-    boolean goesOn = isFailing && now - lastFailure < 2 * timeout; // a withdrawal takes one
+    boolean goesOn = isFailing && now - lastFailure < timeout + MAX_FAILURE_GAP.toNanos();
     firstFailure = goesOn ? firstFailure : now;
     lastFailure = now;
     isFailing = true;
@@ -287,7 +297,7 @@ public final class Seat {
     firstUntakenLease = Math.max(firstUntakenLease, next.nextLease());
     hasArrivals = !arrivals.isEmpty();
     Demand served = takeDemand();
-    pool.awaitTaking(served);
+    pool.await(served.taken);
     served.answer().complete(next.response());
   }
 
@@ -298,32 +308,53 @@ public final class Seat {
   }
 
   /** A withdrawal closes the grant in Redis too, so its later results can simply be dropped. */
-  private void giveUpGrant() {
+  private CompletableFuture<?> giveUpGrant() {
     OutgoingGrant given = grant;
     grant = null;
     arrivals.clear();
     if (given != null) {
-      if (takenMessages < given.max) {
-        withdraw(new Leases(given.pollId, firstUntakenLease));
-      }
       subscription.abandon(given);
+    }
+    if (given == null || takenMessages >= given.max) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Leases leases = new Leases(given.pollId, firstUntakenLease);
+    if (!given.isAnswered) {
+      Duration later = CallTimeouts.shorter(occupant.lease().dividedBy(2), MAX_FAILURE_GAP);
+      subscription.after(later, () -> withdrawAgainIfUnanswered(given));
+    }
+    return withdraw(leases);
+  }
+
+  /** A 0.10 node that was paused may lease for a withdrawn grant, into a dead connection. */
+  private void withdrawAgainIfUnanswered(OutgoingGrant given) {
+    if (!given.isAnswered) {
+      var unused = occupant.withdrawal().of(new Leases(given.pollId, 0));
     }
   }
 
-  private void withdraw(Leases leases) {
+  private CompletableFuture<?> withdraw(Leases leases) {
     holds++;
-    withdraw(leases, System.nanoTime() + occupant.lease().toNanos());
+    return withdraw(leases, System.nanoTime() + occupant.lease().toNanos());
   }
 
-  private void withdraw(Leases leases, long leaseEnd) {
-    occupant
+  private CompletableFuture<?> withdraw(Leases leases, long leaseEnd) {
+    return occupant
         .withdrawal()
         .of(leases)
-        .whenComplete((any, failure) -> change(() -> withdrawn(leases, leaseEnd, failure)));
+        .handle(
+            (answer, failure) -> {
+              Throwable why =
+                  failure == null && answer.isPassingRefusal()
+                      ? new NoAnswerException(answer.description(), false)
+                      : failure;
+              change(() -> withdrawn(leases, leaseEnd, why));
+              return null;
+            });
   }
 
   private void withdrawn(Leases leases, long leaseEnd, Throwable failure) {
-    if (failure == null || hasLeft || subscription.isClosed() || System.nanoTime() - leaseEnd > 0) {
+    if (failure == null || subscription.isClosed() || System.nanoTime() - leaseEnd > 0) {
       holds--;
     } else {
       failDemandIfLasting(failure);

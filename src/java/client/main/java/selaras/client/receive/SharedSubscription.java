@@ -24,8 +24,6 @@ public final class SharedSubscription {
   /** How long HTTP is used after a node has turned out not to have a link. */
   private static final Duration RETRY_LINK_AFTER = Duration.ofSeconds(10);
 
-  private static final int TOO_MANY_REQUESTS = 429;
-
   public final Transport transport;
   public final DelayedTasks delayedTasks;
   public final LongSupplier clock;
@@ -41,6 +39,9 @@ public final class SharedSubscription {
   private volatile LinkSubscription link;
   private long linkAgainAt = System.nanoTime();
   private boolean isPausing;
+
+  /** How many subscriptions in a row were refused for their token. */
+  private int unauthorized;
 
   /**
    * Creates a subscription, which opens with the first demand.
@@ -142,6 +143,7 @@ public final class SharedSubscription {
 
   void established() {
     pauses.reset();
+    unauthorized = 0;
   }
 
   void linkEnded(Answer reply, Throwable failure, boolean wasHeard, List<OutgoingGrant> open) {
@@ -160,18 +162,27 @@ public final class SharedSubscription {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof Dialogue.Unsupported) {
       linkAgainAt = System.nanoTime() + RETRY_LINK_AFTER.toNanos();
+      open.forEach(it -> it.hasFailed = true); // this proves nothing about failures over HTTP
     }
     if (cause instanceof Dialogue.Unsupported || (reply != null && reply.isSuccess())) {
       open.forEach(it -> it.pool.responded(Map.of(), 0));
       return;
     }
     pause();
-    if (reply != null && !wasHeard && reply.isDecision() && reply.status() != TOO_MANY_REQUESTS) {
+    if (reply != null && !wasHeard && isFinal(reply)) {
       open.forEach(it -> refuse(it, reply));
     } else {
       NoAnswerException why = reply == null ? failureOf(cause) : failureOf(reply, wasHeard);
       open.forEach(it -> it.pool.failed(why));
     }
+  }
+
+  /** The next subscription goes to another node, which may have room or know the token. */
+  private boolean isFinal(Answer refusal) {
+    if (refusal.isUnauthorized()) {
+      return ++unauthorized > 1;
+    }
+    return refusal.isDecision() && !refusal.isPassingRefusal();
   }
 
   private static void refuse(OutgoingGrant grant, Answer refusal) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -55,6 +56,9 @@ final class Inbox implements Recipient {
   private static final long BACKLOG_PATIENCE_NANOS = 1_000_000_000;
 
   private static final long MAX_PATIENCE_NANOS = 60_000_000_000L;
+
+  /** A window is topped up in so many steps. */
+  private static final int WINDOW_STEPS = 4;
 
   /** No poll is sent while so many acknowledgements are on their way. */
   private static final int MAX_ACKNOWLEDGING = 2 * Pace.MAX_AHEAD;
@@ -232,13 +236,28 @@ final class Inbox implements Recipient {
     isWanted = false;
     patienceNanos = FIRST_PATIENCE_NANOS;
     pace.taken(next.message().length(), System.nanoTime());
+    widenPoll();
     wake();
     return next.message();
   }
 
+  /** Keeps the window of a listener full while its poll is in flight. */
+  private void widenPoll() {
+    int ahead = ahead();
+    int room = ahead - fetched.size();
+    if (poll != PollState.NONE && mayHaveCredit && room - pollSize > ahead / WINDOW_STEPS) {
+      pollSize = room;
+      lock.afterUnlock(() -> loop.widenPoll(room));
+    }
+  }
+
+  private int ahead() {
+    return Math.min(pace.ahead(isListening), group.maxAhead());
+  }
+
   /** Returns whether the application takes messages so quickly that some are fetched ahead. */
   boolean isFast() {
-    return pace.ahead() > 0;
+    return pace.ahead(isListening) > 0;
   }
 
   /** Notes a wait for an acknowledgement that a fast consumer would have left to the background. */
@@ -328,7 +347,7 @@ final class Inbox implements Recipient {
     if (poll != PollState.NONE || holds > 0 || acknowledging >= MAX_ACKNOWLEDGING) {
       return 0;
     }
-    int ahead = Math.min(pace.ahead(), group.maxAhead());
+    int ahead = ahead();
     if (isAwaited()) {
       return Math.min(1 + ahead, MAX_POLL);
     }
@@ -380,13 +399,12 @@ final class Inbox implements Recipient {
   }
 
   @Override
-  public Duration pollWait(Duration proposed) {
+  public Optional<Duration> timeLeft() {
     return lock.get(
         () -> {
           long left = isAwaited() ? Math.max(0, wantedUntil - System.nanoTime()) : 0;
-          long nanos = isListening ? proposed.toNanos() : Math.min(proposed.toNanos(), left);
-          pollWaits = nanos > FIRST_PATIENCE_NANOS;
-          return Duration.ofMillis((nanos + 999_999) / 1_000_000);
+          pollWaits = isListening || left > FIRST_PATIENCE_NANOS;
+          return Optional.of(Duration.ofNanos(left)).filter(any -> !isListening);
         });
   }
 

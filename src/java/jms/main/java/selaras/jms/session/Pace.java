@@ -15,12 +15,18 @@ final class Pace {
   private static final long BREAK_NANOS = 4 * HORIZON_NANOS;
 
   private static final int FIRST_STREAK = 8;
+
+  /** A listener takes all messages, so it only has to show its speed. */
+  private static final int FIRST_STREAK_OF_LISTENER = 2;
+
+  private static final int GROWTH_OF_LISTENER = 8;
   private static final long MAX_CHARS = 8 << 20;
 
   /** The latest value has one part in so many of an average. */
   private static final int SMOOTHING = 8;
 
   private int streak;
+  private int samples;
   private long averageNanos;
   private long averageChars;
   private boolean isHandling;
@@ -39,7 +45,8 @@ final class Pace {
     if (isHandling) {
       isHandling = false;
       long nanos = now - takenAt;
-      averageNanos += (Math.min(nanos, BREAK_NANOS) - averageNanos) / SMOOTHING;
+      samples = Math.min(samples + 1, SMOOTHING);
+      averageNanos += (Math.min(nanos, BREAK_NANOS) - averageNanos) / samples;
       streak = nanos >= BREAK_NANOS ? 0 : Math.min(streak + 1, FIRST_STREAK + MAX_AHEAD);
     }
   }
@@ -58,9 +65,13 @@ final class Pace {
   }
 
   /** Returns how many messages to have beside the one that the application asks for. */
-  int ahead() {
+  int ahead(boolean isListener) {
+    int byStreak =
+        isListener
+            ? Math.min(GROWTH_OF_LISTENER * (streak - FIRST_STREAK_OF_LISTENER + 1), MAX_AHEAD)
+            : streak - FIRST_STREAK;
     long byTime = HORIZON_NANOS / Math.max(1, averageNanos);
     long bySize = MAX_CHARS / Math.max(1, averageChars);
-    return (int) Math.max(0, Math.min(streak - FIRST_STREAK, Math.min(byTime, bySize)));
+    return (int) Math.max(0, Math.min(byStreak, Math.min(byTime, bySize)));
   }
 }

@@ -17,7 +17,7 @@ final class PaceTest {
       pace.asked(now);
       now += 1_000 * MILLISECOND; // the wait for the next message
     }
-    return pace.ahead();
+    return pace.ahead(false);
   }
 
   @Test
@@ -41,7 +41,7 @@ final class PaceTest {
       pace.waitedForCluster(300 * MILLISECOND, now);
       pace.asked(now);
     }
-    assertThat(pace.ahead()).isEqualTo(2);
+    assertThat(pace.ahead(false)).isEqualTo(2);
   }
 
   @Test
@@ -53,5 +53,22 @@ final class PaceTest {
   @Test
   void ahead_ofLargeMessages_isFew() {
     assertThat(aheadAfter(300, 1_000, 1 << 20)).isEqualTo(8);
+  }
+
+  @Test
+  void listener_fetchesAheadAfterTwoMessages_unlessTheyWereSlow() {
+    assertThat(aheadOfListener(1, 1_000)).isZero();
+    assertThat(aheadOfListener(2, 1_000)).isEqualTo(8);
+    assertThat(aheadOfListener(2, 30_000_000)).isZero();
+    assertThat(aheadOfListener(100, 1_000)).isEqualTo(Pace.MAX_AHEAD);
+  }
+
+  private static int aheadOfListener(int messages, long nanosEach) {
+    Pace its = new Pace();
+    for (int i = 0; i < messages; i++) {
+      its.taken(10, i * nanosEach);
+      its.asked((i + 1) * nanosEach);
+    }
+    return its.ahead(true);
   }
 }

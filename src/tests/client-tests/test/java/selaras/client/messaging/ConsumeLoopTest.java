@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,9 +55,9 @@ final class ConsumeLoopTest {
     }
 
     @Override
-    public Duration pollWait(Duration proposed) {
-      reach("pollWait");
-      return proposed;
+    public Optional<Duration> timeLeft() {
+      reach("timeLeft");
+      return Optional.empty();
     }
 
     @Override
@@ -74,7 +75,7 @@ final class ConsumeLoopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"room", "pollWait", "start", "polled"})
+  @ValueSource(strings = {"room", "timeLeft", "start", "polled"})
   void recipientThrows_loopGoesOn(String step) throws InterruptedException {
     client.sendAll("orders", List.of(1, 2));
     LoopSettings settings =
@@ -83,37 +84,6 @@ final class ConsumeLoopTest {
         new ConsumeLoop(client.messaging().source("orders"), settings, new Failing(step));
     loop.wake();
     assertThat(List.of(handled.take(), handled.take())).containsExactlyInAnyOrder("1", "2");
-    loop.stop();
-  }
-
-  @Test
-  void firstPoll_reportsOnItsQueueSoon_andLaterOnesWaitLonger() throws InterruptedException {
-    BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
-    Recipient recipient =
-        new Recipient() {
-          @Override
-          public int room(int unsettled) {
-            return 1;
-          }
-
-          @Override
-          public Duration pollWait(Duration proposed) {
-            waits.add(proposed);
-            return proposed;
-          }
-
-          @Override
-          public void start(Handover handover) {
-            handover.run(MessageLease::acknowledge);
-          }
-        };
-    client.sendAll("orders", List.of(1));
-    LoopSettings settings =
-        new LoopSettings("test", System.getLogger("selaras.client"), 1, WAIT, WAIT);
-    ConsumeLoop loop = new ConsumeLoop(client.messaging().source("orders"), settings, recipient);
-    loop.wake();
-    assertThat(waits.take()).hasSeconds(3);
-    assertThat(waits.take()).isEqualTo(WAIT);
     loop.stop();
   }
 
