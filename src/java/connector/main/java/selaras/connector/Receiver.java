@@ -141,6 +141,12 @@ final class Receiver implements Recipient {
     public void release() {}
   }
 
+  /** An idle endpoint stays until it gets a message, so the credit for it can stand. */
+  @Override
+  public boolean letsCreditStand() {
+    return true;
+  }
+
   @Override
   public void start(Handover handover) throws WorkException {
     hasDelivered = true;

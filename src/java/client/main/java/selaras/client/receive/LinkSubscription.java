@@ -74,7 +74,7 @@ final class LinkSubscription {
   void send(OutgoingGrant grant) {
     int pool = grant.pool.id;
     boolean isKnown = grant.queues.equals(knownQueues.put(pool, grant.queues));
-    JsonObject json = grant.begin(!isKnown);
+    JsonObject json = grant.begin(grant.wait, !isKnown);
     open.put(pool, grant);
     idleBeats = 0;
     offer(grant, json, isKnown ? grant.pool.ride : null);

@@ -37,6 +37,7 @@ final class OutgoingGrant {
   /** The seats that it covers, by queue. */
   final Map<String, Seat> seats = new LinkedHashMap<>();
 
+  final Duration wait;
   private long deadline;
 
   /** The total of its messages, which is raised while it stands. */
@@ -66,6 +67,7 @@ final class OutgoingGrant {
     this.number = number;
     this.max = max;
     this.queues = queues;
+    this.wait = wait;
     this.deadline = System.nanoTime() + wait.toNanos();
   }
 
@@ -76,10 +78,6 @@ final class OutgoingGrant {
   /** Returns whether an empty result may come before the wait of its demands is over. */
   boolean isCutShort() {
     return isEnded || isShortened || results > 0;
-  }
-
-  private Duration waitLeft() {
-    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
   /** Returns whether it leaves out a queue, which may be able to take messages again soon. */
@@ -97,17 +95,12 @@ final class OutgoingGrant {
   }
 
   /** Returns its JSON, and starts the time from which its leases count. */
-  JsonObject begin(boolean withQueues) {
-    return begin(waitLeft(), withQueues);
-  }
-
   JsonObject begin(Duration waitAtMost, boolean withQueues) {
-    Duration left = waitLeft();
-    Duration wait = shorter(waitAtMost, left);
-    isShortened = wait.compareTo(left) < 0;
+    Duration waited = shorter(waitAtMost, wait);
+    isShortened = waited.compareTo(wait) < 0;
     sent = pool.subscription.clock.getAsLong();
     JsonObject json = total();
-    json.addProperty("wait_ms", (wait.toNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI);
+    json.addProperty("wait_ms", (waited.toNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI);
     if (!limits.isEmpty()) {
       json.add("limits", limits);
     }
