@@ -138,12 +138,16 @@ public final class QueueResourceAdapter implements ResourceAdapter, Serializable
 
   /** Returns the token for a bean or a pool that uses these nodes, or null. */
   String tokenFor(String addresses) {
-    return isSet(token) ? token : config().tokenFor(addresses).orElse(null);
+    return isSet(token) ? token : config().tokenFor(addresses, ownNodes()).orElse(null);
   }
 
   /** See {@link #tokenFor}. */
   String authorityFor(String addresses) {
-    return isSet(authority) ? authority : config().authorityFor(addresses).orElse(null);
+    return isSet(authority) ? authority : config().authorityFor(addresses, ownNodes()).orElse(null);
+  }
+
+  private Optional<String> ownNodes() {
+    return Optional.ofNullable(nodes).filter(QueueResourceAdapter::isSet);
   }
 
   private static boolean isSet(String property) {

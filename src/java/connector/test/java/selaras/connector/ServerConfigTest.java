@@ -48,8 +48,19 @@ final class ServerConfigTest {
   void credentials_areNotUsedForAnotherCluster() {
     var config = new ServerConfig(key -> Optional.of(SECURED.get(key)));
 
-    assertThat(config.tokenFor("https://c:1")).isEmpty();
-    assertThat(config.authorityFor("https://c:1")).isEmpty();
+    assertThat(config.tokenFor("https://c:1", Optional.empty())).isEmpty();
+    assertThat(config.authorityFor("https://c:1", Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void credentialsWithoutNodes_areOnlyForThoseOfTheAdapter() {
+    var config =
+        new ServerConfig(key -> Optional.of("secret").filter(any -> key.endsWith("token")));
+    Optional<String> own = Optional.of("https://a:1");
+
+    assertThat(config.tokenFor("https://a:1", own)).contains("secret");
+    assertThat(config.tokenFor("https://c:1", own)).isEmpty();
+    assertThat(config.tokenFor("https://c:1", Optional.empty())).isEmpty();
   }
 
   @Test

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 
 /** The arguments for a Payara Micro that tests an application, and the files that they name. */
 final class PayaraOptions {
+  /** A system property of the server. */
+  static final String IN_CONTAINER = "selaras.test.container";
+
   private PayaraOptions() {}
 
   /** Returns the command that binds Payara's HTTP port to one address. */
@@ -18,14 +21,21 @@ final class PayaraOptions {
 
   static String forNode(String address) {
     try {
-      Path home = Files.createTempDirectory("selaras-payara-").toAbsolutePath();
+      // Arquillian splits the options at spaces, and so does Payara its commands
+      String usual = System.getProperty("java.io.tmpdir");
+      Path parent = Path.of(usual.contains(" ") ? "/tmp" : usual);
+      Path home = Files.createTempDirectory(parent, "selaras-payara-").toAbsolutePath();
       home.toFile().deleteOnExit();
       Path adapter = file(home, "selaras.rar");
       ClassPathPrograms.copy(ClassPathPrograms.found("selaras/localnode/selaras.rar"), adapter);
       return String.join(
           " ",
           "--nohazelcast",
-          "--systemproperties " + write(home, "system.properties", "selaras.nodes=" + address),
+          "--systemproperties "
+              + write(
+                  home,
+                  "system.properties",
+                  "selaras.nodes=" + address + "\n" + IN_CONTAINER + "=true"),
           "--prebootcommandfile " + write(home, "before-boot", listeningOn("127.0.0.1")),
           // with --deploy, the adapter would come after the application that needs it
           "--postbootcommandfile " + write(home, "after-boot", "deploy " + adapter));

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -42,12 +43,17 @@ public final class ConfigValues {
     LOG.log(Level.DEBUG, "the server offers no MicroProfile Config", reason);
     return new ConfigValues(
         key ->
-            Optional.ofNullable(System.getProperty(key, System.getenv(variable(key))))
+            Optional.ofNullable(System.getProperty(key))
+                .or(() -> variable(key))
                 .filter(value -> !value.isBlank()));
   }
 
-  private static String variable(String key) {
-    return key.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+  /** Tries the same three names as MicroProfile Config. */
+  private static Optional<String> variable(String key) {
+    String plain = key.replaceAll("[.-]", "_");
+    return Stream.of(key, plain, plain.toUpperCase(Locale.ROOT))
+        .flatMap(name -> Stream.ofNullable(System.getenv(name)))
+        .findFirst();
   }
 
   public Optional<String> get(String key) {

@@ -47,17 +47,20 @@ public final class ServerConfig {
     return nodes.orElse(LOCAL_NODES);
   }
 
-  public Optional<String> tokenFor(String addresses) {
-    return token.filter(any -> isMeantFor(addresses));
+  /**
+   * @param own the adapter's own addresses, if it has any
+   */
+  public Optional<String> tokenFor(String addresses, Optional<String> own) {
+    return token.filter(any -> isMeantFor(addresses, own));
   }
 
-  public Optional<String> authorityFor(String addresses) {
-    return authority.filter(any -> isMeantFor(addresses));
+  public Optional<String> authorityFor(String addresses, Optional<String> own) {
+    return authority.filter(any -> isMeantFor(addresses, own));
   }
 
   /** A bean or a pool may name another cluster, which must not see this one's token. */
-  private boolean isMeantFor(String addresses) {
-    return nodes.isEmpty() || !Collections.disjoint(split(nodes.get()), split(addresses));
+  private boolean isMeantFor(String addresses, Optional<String> own) {
+    return !Collections.disjoint(split(nodes.or(() -> own).orElse(LOCAL_NODES)), split(addresses));
   }
 
   private static List<String> split(String addresses) {
