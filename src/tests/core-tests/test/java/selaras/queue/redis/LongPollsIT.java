@@ -131,6 +131,7 @@ class LongPollsIT {
             queue, command(1, Optional.empty()), LONG, new LongPolls.Connection(() -> false));
     awaitListeners(1);
     hungUp.cancel(false);
+    Eventually.holds("its last lease has ended", () -> here.dispatcher.reservedBytes() == 0);
     there.redis.produce(queue, "1");
     Eventually.holds("the second is found to be gone", unheard::isCancelled);
 
