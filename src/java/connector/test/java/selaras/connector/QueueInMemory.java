@@ -27,7 +27,7 @@ import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.client.messaging.MessageSource;
 import selaras.client.receive.SharedSubscription;
 

@@ -20,7 +20,7 @@ import selaras.client.http.EventReader;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.client.messaging.TransactionalQueues;
 import selaras.client.xa.TransactedCalls;
 import selaras.client.xa.UnansweredCalls;

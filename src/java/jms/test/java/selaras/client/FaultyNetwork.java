@@ -14,7 +14,7 @@ import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 
 /** The way to a cluster in memory, on which a test can lose calls. Thread-safe. */
 public final class FaultyNetwork {

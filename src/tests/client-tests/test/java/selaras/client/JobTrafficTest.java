@@ -37,7 +37,7 @@ import selaras.client.http.Transport;
 import selaras.client.job.JobHandle;
 import selaras.client.job.JobOptions;
 import selaras.client.job.JoinOptions;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.testing.Eventually;
 
 /** Tests which calls jobs and joins make, and what they do if calls fail. */

@@ -15,7 +15,7 @@ import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 
 /** A transport to a cluster that delays requests and responses. */
 final class SlowTransport implements Transport {

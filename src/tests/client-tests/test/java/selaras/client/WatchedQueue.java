@@ -21,7 +21,7 @@ import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Target;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 
 /**
  * A transport of several clients to one cluster that records their requests and can replace the

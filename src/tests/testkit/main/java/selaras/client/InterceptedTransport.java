@@ -10,7 +10,7 @@ import selaras.client.http.Dialogue;
 import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 
 /** Lets a test delay, lose, refuse or record each call of a client. */
 public record InterceptedTransport(Transport real, Hook hook) implements Transport {

@@ -3,6 +3,7 @@ package selaras.client.memory;
 import java.util.List;
 import java.util.Optional;
 import selaras.client.memory.call.CallArguments;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.selector.Selector;
 
 /**
@@ -21,7 +22,7 @@ record ConsumeRequest(
     Optional<Consumer> consumer,
     int perKey,
     int backAfter) {
-  static final int LARGEST_BATCH = 100;
+  static final int LARGEST_BATCH = InMemorySubscription.LARGEST_BATCH;
   static final long HALF_A_DAY = 43_200_000;
 
   /**

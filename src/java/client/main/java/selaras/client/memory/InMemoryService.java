@@ -24,6 +24,7 @@ import selaras.client.memory.lock.EventListener;
 import selaras.client.memory.lock.LockBook;
 import selaras.client.memory.lock.LockCalls;
 import selaras.client.memory.lock.LockEvents;
+import selaras.client.memory.lock.SeenFences;
 
 /**
  * An in-memory service that responds to calls like a cluster. It processes one call at a time, and

@@ -20,6 +20,7 @@ import selaras.client.http.Transport;
 import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Reply;
 import selaras.client.memory.lock.EventListener;
+import selaras.client.memory.subscription.InMemorySubscription;
 
 /** The connection of one client to an {@link InMemoryService}. Safe for use by many threads. */
 public final class InMemoryTransport implements Transport {

@@ -1,6 +1,7 @@
 package selaras.client.memory;
 
 import static java.util.stream.Collectors.partitioningBy;
+import static selaras.client.memory.subscription.InMemorySubscription.response;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -44,7 +45,7 @@ final class WaitingConsumers {
     add(List.of(queue), (time, isLast) -> look(queue, request, time, isLast), call, answer, now);
   }
 
-  /** Takes a grant of an {@link InMemorySubscription}, or the wish to end one. */
+  /** Takes a grant of a subscription, or the wish to end one. */
   void receive(
       Function<String, InMemoryQueue> queues,
       CallArguments call,
@@ -138,15 +139,6 @@ final class WaitingConsumers {
     JsonObject result = new JsonObject();
     result.add("responses", responses);
     return Optional.of(result).filter(any -> isLast || !responses.isEmpty());
-  }
-
-  /** Returns the response of one queue in the result of a grant. */
-  static JsonObject response(String queue, int status, JsonObject body) {
-    JsonObject response = new JsonObject();
-    response.addProperty("queue", queue);
-    response.addProperty("status", status);
-    response.add("body", body);
-    return response;
   }
 
   private static boolean takesTurns(InMemoryQueue queue, ConsumeRequest request) {

@@ -38,7 +38,7 @@ import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
 import selaras.client.http.wire.Payload;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.client.messaging.MessageOptions;
 import selaras.client.messaging.TransactionalQueues;
 import selaras.client.messaging.TransactionalQueues.Outgoing;

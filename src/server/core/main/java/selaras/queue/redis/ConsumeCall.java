@@ -26,6 +26,7 @@ import selaras.queue.policy.PollTokens;
 import selaras.queue.policy.PollWithdrawnException;
 import selaras.queue.policy.StandbyException;
 import selaras.queue.policy.TimeLimit;
+import selaras.queue.redis.reply.ConsumeReply;
 import selaras.queue.search.Searches;
 import selaras.queue.search.Searches.Offer;
 import selaras.queue.search.Searches.Offered;
@@ -487,7 +488,11 @@ final class ConsumeCall {
     }
     Map<String, String> checkpoints = answer.checkpoints();
     return DeliveredTexts.of(
-            partitions, partition, answer.messages(), held, leaseTime().dividedBy(2))
+            partitions,
+            partition,
+            new PackedMessage.Columns(answer.messageColumns()),
+            held,
+            leaseTime().dividedBy(2))
         .thenApply(
             read -> {
               for (Delivery it : read.deliveries()) {

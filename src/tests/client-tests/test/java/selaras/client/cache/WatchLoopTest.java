@@ -25,7 +25,7 @@ import selaras.client.http.EventReader;
 import selaras.client.http.Route;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 

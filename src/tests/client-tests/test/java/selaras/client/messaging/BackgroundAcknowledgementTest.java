@@ -19,7 +19,7 @@ import selaras.client.http.EventReader;
 import selaras.client.http.ServerEvent;
 import selaras.client.http.SharedCalls;
 import selaras.client.http.Transport;
-import selaras.client.memory.InMemorySubscription;
+import selaras.client.memory.subscription.InMemorySubscription;
 import selaras.client.messaging.MessageSource.Receipt;
 import selaras.client.receive.SharedSubscription;
 

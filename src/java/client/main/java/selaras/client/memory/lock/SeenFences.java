@@ -1,4 +1,4 @@
-package selaras.client.memory;
+package selaras.client.memory.lock;
 
 import com.google.gson.JsonObject;
 import java.util.HashMap;
@@ -7,11 +7,11 @@ import selaras.client.memory.call.CallArguments;
 import selaras.client.memory.call.Refusal;
 
 /** The newest fencing token that calls have shown for each resource. Not thread-safe. */
-final class SeenFences {
+public final class SeenFences {
   private final Map<String, Long> newest = new HashMap<>();
 
   /** Records the fence of a call, if it has one, and refuses the call if the token is outdated. */
-  void check(CallArguments call) {
+  public void check(CallArguments call) {
     if (call.members().get("fence") instanceof JsonObject fence) {
       check(call.with(fence), "");
     } else if (call.members().has("fence.resource_id")) {

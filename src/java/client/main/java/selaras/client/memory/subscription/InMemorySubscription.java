@@ -1,4 +1,4 @@
-package selaras.client.memory;
+package selaras.client.memory.subscription;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -20,10 +20,12 @@ import selaras.client.http.Transport;
 import selaras.credit.SerialSteps;
 
 /**
- * The node's side of a subscription to an {@link InMemoryService}. Each grant becomes one call of
- * the transport, and ends with its first result. Safe for use by many threads.
+ * The node's side of a subscription to a cluster in memory. Each grant becomes one call of the
+ * transport, and ends with its first result. Safe for use by many threads.
  */
 public final class InMemorySubscription implements Dialogue {
+  public static final int LARGEST_BATCH = 100;
+
   private static final int UNAVAILABLE = 503;
 
   private final Transport transport;
@@ -94,7 +96,7 @@ public final class InMemorySubscription implements Dialogue {
     }
     JsonObject terms = grant.getAsJsonArray("queues").get(0).getAsJsonObject().deepCopy();
     List.of("poll_id", "wait_ms").forEach(it -> terms.add(it, grant.get(it)));
-    terms.addProperty("max", Math.min(grant.get("max").getAsInt(), ConsumeRequest.LARGEST_BATCH));
+    terms.addProperty("max", Math.min(grant.get("max").getAsInt(), LARGEST_BATCH));
     return ApiCall.post(Route.CONSUME.of(terms.remove("queue").getAsString()), terms);
   }
 
@@ -150,13 +152,22 @@ public final class InMemorySubscription implements Dialogue {
     JsonArray responses = new JsonArray();
     for (JsonElement entry : grant.getAsJsonArray("queues")) {
       String queue = entry.getAsJsonObject().get("queue").getAsString();
-      responses.add(WaitingConsumers.response(queue, answer.status(), answer.body()));
+      responses.add(response(queue, answer.status(), answer.body()));
     }
     JsonObject result = new JsonObject();
     result.addProperty(
         "waited_ms", answer.body().has("waited_ms") ? answer.number("waited_ms") : 0);
     result.add("responses", responses);
     return result;
+  }
+
+  /** Returns the response of one queue in the result of a grant. */
+  public static JsonObject response(String queue, int status, JsonObject body) {
+    JsonObject response = new JsonObject();
+    response.addProperty("queue", queue);
+    response.addProperty("status", status);
+    response.add("body", body);
+    return response;
   }
 
   @Override

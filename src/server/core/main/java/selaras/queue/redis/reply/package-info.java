@@ -1,0 +1,2 @@
+/** Reads the replies of the scripts of queues. */
+package selaras.queue.redis.reply;
