@@ -293,7 +293,7 @@ abstract class ChangingRightsCalls {
           "an error",
           () -> {
             errors.flush();
-            return log.toString(UTF_8).contains("willy may not consume from the queue work-1");
+            return log.toString(UTF_8).matches("(?s).*work-1: .* willy may not consume from any.*");
           });
       node.limit("willy", "consume queue work-1");
       assertThat(job.get(15, TimeUnit.SECONDS)).isEqualTo("job");
