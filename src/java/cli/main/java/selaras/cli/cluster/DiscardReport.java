@@ -1,10 +1,8 @@
 package selaras.cli.cluster;
 
 import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import selaras.cli.connection.NodeCalls.NodeResponse;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.JsonFields;
 
@@ -19,19 +17,10 @@ final class DiscardReport {
 
   /** Asks the nodes in turn until one responds. There is no row if nothing was discarded. */
   static List<JsonObject> checks(List<RedisSetupChecks.Reader> nodes) {
-    String obstacle = LimitReport.NO_NODE;
-    for (RedisSetupChecks.Reader node : nodes) {
-      try {
-        NodeResponse response = node.get("/queues/discards");
-        if (response.status() == 200) {
-          return rows(JsonFields.objects(response.body(), "discards"));
-        }
-        obstacle = "a node responded with status " + response.status();
-      } catch (IOException e) {
-        obstacle = e.getMessage();
-      }
-    }
-    return List.of(note("Discarded messages were not checked (" + obstacle + ")."));
+    return RedisReaders.askInTurn(
+        nodes,
+        node -> rows(JsonFields.objects(RedisReaders.read(node, "/queues/discards"), "discards")),
+        why -> List.of(note("Discarded messages were not checked (" + why + ").")));
   }
 
   private static List<JsonObject> rows(List<JsonObject> discards) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import selaras.cli.connection.NodeCalls.NodeResponse;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.JsonFields;
@@ -24,15 +23,10 @@ final class HandlerReport {
 
   /** Asks the nodes in turn until one responds. There is no row while nothing runs. */
   static List<JsonObject> checks(List<RedisSetupChecks.Reader> nodes) {
-    String obstacle = LimitReport.NO_NODE;
-    for (RedisSetupChecks.Reader node : nodes) {
-      try {
-        return rows(busyQueues(node));
-      } catch (IOException e) {
-        obstacle = e.getMessage();
-      }
-    }
-    return List.of(check("note", "Running messages were not checked (" + obstacle + ")."));
+    return RedisReaders.askInTurn(
+        nodes,
+        node -> rows(busyQueues(node)),
+        why -> List.of(check("note", "Running messages were not checked (" + why + ").")));
   }
 
   /** Returns the statistics of the queues with running messages, the oldest first. */
@@ -49,11 +43,8 @@ final class HandlerReport {
 
   private static List<JsonObject> page(RedisSetupChecks.Reader node, String after)
       throws IOException {
-    NodeResponse response = node.get(Target.of("/queues").with("after", after).toString());
-    if (response.status() != 200) {
-      throw new IOException("a node responded with status " + response.status());
-    }
-    return JsonFields.objects(response.body(), "queues");
+    String path = Target.of("/queues").with("after", after).toString();
+    return JsonFields.objects(RedisReaders.read(node, path), "queues");
   }
 
   private static List<JsonObject> rows(List<JsonObject> busy) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import selaras.cli.connection.NodeCalls.NodeResponse;
 import selaras.cli.terminal.Counts;
 import selaras.cli.terminal.Durations;
 import selaras.cli.terminal.JsonFields;
@@ -24,19 +23,10 @@ final class JoinReport {
 
   /** Asks one node after the other, until one tells. A cluster without open joins has no row. */
   static List<JsonObject> checks(List<RedisSetupChecks.Reader> nodes) {
-    String obstacle = LimitReport.NO_NODE;
-    for (RedisSetupChecks.Reader node : nodes) {
-      try {
-        NodeResponse response = node.get("/joins?partial=true");
-        if (response.status() == 200) {
-          return checks(response.body(), node);
-        }
-        obstacle = "a node has answered " + response.status();
-      } catch (IOException e) {
-        obstacle = String.valueOf(e.getMessage());
-      }
-    }
-    return List.of(check("note", "The joins were not checked (" + obstacle + ")."));
+    return RedisReaders.askInTurn(
+        nodes,
+        node -> checks(RedisReaders.read(node, "/joins?partial=true"), node),
+        why -> List.of(check("note", "The joins were not checked (" + why + ").")));
   }
 
   private static List<JsonObject> checks(JsonObject answer, RedisSetupChecks.Reader node)

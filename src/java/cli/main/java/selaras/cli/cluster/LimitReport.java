@@ -2,10 +2,8 @@ package selaras.cli.cluster;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import selaras.cli.connection.NodeCalls.NodeResponse;
 import selaras.cli.terminal.JsonFields;
 
 /**
@@ -18,28 +16,21 @@ import selaras.cli.terminal.JsonFields;
 record LimitReport(List<JsonObject> findings, long omitted, String obstacle) {
   private static final String CHECK = "limits";
   private static final String PARTIAL = "some are unavailable";
-  static final String NO_NODE = "no node reaches Redis";
   private static final int MAX_STATUS_LINES = 10;
 
   /** Asks one node after the other, until one tells. */
   static LimitReport ask(List<RedisSetupChecks.Reader> nodes) {
-    String obstacle = NO_NODE;
-    for (RedisSetupChecks.Reader node : nodes) {
-      try {
-        NodeResponse response = node.get("/queues/limits?partial=true");
-        if (response.status() == 200) {
-          JsonObject body = response.body();
-          return new LimitReport(
-              JsonFields.objects(body, "findings"),
-              JsonFields.number(body, "omitted"),
-              body.has("unavailable") ? PARTIAL : "");
-        }
-        obstacle = "a node has answered " + response.status();
-      } catch (IOException e) {
-        obstacle = String.valueOf(e.getMessage());
-      }
-    }
-    return new LimitReport(List.of(), 0, obstacle);
+    return RedisReaders.askInTurn(
+        nodes,
+        node -> of(RedisReaders.read(node, "/queues/limits?partial=true")),
+        why -> new LimitReport(List.of(), 0, why));
+  }
+
+  private static LimitReport of(JsonObject body) {
+    return new LimitReport(
+        JsonFields.objects(body, "findings"),
+        JsonFields.number(body, "omitted"),
+        body.has("unavailable") ? PARTIAL : "");
   }
 
   private static boolean has(JsonObject finding, String state) {
@@ -57,7 +48,7 @@ record LimitReport(List<JsonObject> findings, long omitted, String obstacle) {
 
   /** Returns the lines for {@code status}, which has said already if Redis is away. */
   List<String> lines() {
-    if (!List.of("", NO_NODE, PARTIAL).contains(obstacle)) {
+    if (!List.of("", RedisReaders.NO_NODE, PARTIAL).contains(obstacle)) {
       return List.of(unchecked());
     }
     List<String> all =

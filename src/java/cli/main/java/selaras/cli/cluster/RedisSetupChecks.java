@@ -72,19 +72,11 @@ final class RedisSetupChecks {
   }
 
   private static JsonObject upgrade(List<Reader> nodes) {
-    String obstacle = "no node reaches Redis";
-    for (Reader node : nodes) {
-      try {
-        return upgrade(unportableByTopic(node));
-      } catch (IOException e) {
-        obstacle = e.getMessage();
-      }
-    }
-    return finding(
-        "note",
-        UPGRADE,
-        "Topics were not searched for messages that a newer Redis cannot read (%s)%s"
-            .formatted(obstacle, HELP));
+    String text = "Topics were not searched for messages that a newer Redis cannot read (%s)%s";
+    return RedisReaders.askInTurn(
+        nodes,
+        node -> upgrade(unportableByTopic(node)),
+        why -> finding("note", UPGRADE, text.formatted(why, HELP)));
   }
 
   private static JsonObject upgrade(Map<String, Long> counts) {
@@ -107,17 +99,14 @@ final class RedisSetupChecks {
     Map<String, Long> counts = new TreeMap<>();
     String query = "";
     for (int step = 0; step < MAX_STEPS; step++) {
-      NodeResponse response = node.get(UNPORTABLE + query);
-      if (response.status() != 200) {
-        throw new IOException("a node has answered " + response.status());
-      }
-      for (JsonObject it : JsonFields.objects(response.body(), "topics")) {
+      JsonObject body = RedisReaders.read(node, UNPORTABLE + query);
+      for (JsonObject it : JsonFields.objects(body, "topics")) {
         counts.merge(JsonFields.text(it, "topic"), JsonFields.number(it, "count"), Long::sum);
       }
-      if (!response.body().has("next")) {
+      if (!body.has("next")) {
         return counts;
       }
-      query = "?after=" + Target.encoded(JsonFields.text(response.body(), "next"));
+      query = "?after=" + Target.encoded(JsonFields.text(body, "next"));
     }
     throw new IOException("they have too many messages");
   }

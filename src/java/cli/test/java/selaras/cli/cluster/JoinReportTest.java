@@ -58,6 +58,6 @@ final class JoinReportTest {
         .containsExactly("ok No open join is stuck.");
     assertThat(checks(node(200))).isEmpty();
     assertThat(checks(node(503)))
-        .containsExactly("note The joins were not checked (a node has answered 503).");
+        .containsExactly("note The joins were not checked (a node responded with status 503).");
   }
 }
