@@ -2,6 +2,7 @@ package selaras.client.http;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import selaras.client.http.link.NoLinkException;
 import selaras.link.PushedMessage;
 
 /**
@@ -20,19 +21,9 @@ public interface Dialogue {
   }
 
   /**
-   * Thrown if WebSocket is blocked, or the node has too many links. Nothing was sent, and the call
-   * may work over HTTP.
-   */
-  final class Unsupported extends RuntimeException {
-    public Unsupported() {
-      super("no link", null, false, false);
-    }
-  }
-
-  /**
    * Returns the node's reply, whatever its status. Fails with {@link NoAnswerException} or {@link
-   * Unsupported}, possibly before {@link Transport#open} has returned. Cancelling it cancels the
-   * call. Its callbacks must not block.
+   * NoLinkException}, possibly before {@link Transport#open} has returned. Cancelling it cancels
+   * the call. Its callbacks must not block.
    */
   CompletableFuture<Answer> end();
 

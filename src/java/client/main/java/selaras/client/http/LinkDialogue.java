@@ -14,7 +14,11 @@ final class LinkDialogue implements Dialogue {
   /** How long it waits for its link. The handshake goes on, and serves the next dialogue. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private static final Duration PATIENCE_AT_ONLY_NODE = Duration.ofSeconds(20);
+  /**
+   * The same at the only node, and at one that has accepted the connection. That one is usually
+   * busy with the handshakes of other clients, and all would add theirs at the next node.
+   */
+  private static final Duration LONG_PATIENCE = Duration.ofSeconds(20);
 
   private final HttpTransport transport;
   private final ApiCall call;
@@ -38,7 +42,7 @@ final class LinkDialogue implements Dialogue {
               listener.heard(json, pushed);
             });
     exchange.response().whenComplete(this::ended);
-    Duration patience = transport.nodes.all().size() == 1 ? PATIENCE_AT_ONLY_NODE : PATIENCE;
+    Duration patience = transport.nodes.all().size() == 1 ? LONG_PATIENCE : PATIENCE;
     bound = transport.delayedTasks.after(patience, this::failIfUnsent);
     end.whenComplete(
         (answer, failure) -> {
@@ -52,9 +56,9 @@ final class LinkDialogue implements Dialogue {
       return;
     }
     long now = transport.nanos.getAsLong();
-    Optional<Duration> grace = transport.graceToConnect(node, PATIENCE);
-    if (grace.isPresent() && now - sent < PATIENCE_AT_ONLY_NODE.toNanos()) {
-      bound = transport.delayedTasks.after(grace.get(), this::failIfUnsent);
+    boolean isConnected = transport.graceToConnect(node, LONG_PATIENCE).isPresent();
+    if (isConnected && !node.health().isFailing() && now - sent < LONG_PATIENCE.toNanos()) {
+      bound = transport.delayedTasks.after(PATIENCE, this::failIfUnsent);
     } else if (exchange.withdraw()) {
       node.slowToConnect(now);
       endUnanswered("no link in time", false);
@@ -66,7 +70,7 @@ final class LinkDialogue implements Dialogue {
       return;
     }
     if (failure instanceof NoLinkException) {
-      end.completeExceptionally(new Unsupported());
+      end.completeExceptionally(failure);
     } else if (failure instanceof IllegalArgumentException invalidToken) {
       end.completeExceptionally(
           new NoAnswerException(call + ": " + invalidToken.getMessage(), false));

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import selaras.client.http.routing.Spreading;
@@ -20,8 +21,14 @@ import selaras.client.http.routing.Spreading;
 final class PreferredNodes {
   private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A program that is done within this time would gain less than the connections cost. */
-  private static final long FIRST_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /**
+   * The first refresh costs a handshake at each node, which is worth the hops of so many calls.
+   * Clients that start together therefore need one link each until they are working.
+   */
+  static final int CALLS_BEFORE_REFRESH = 100;
+
+  /** A quiet client waits for a random number of intervals instead, up to this one. */
+  private static final int MAX_FIRST_INTERVALS = 6;
 
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(2);
 
@@ -33,6 +40,7 @@ final class PreferredNodes {
   private final HttpTransport transport;
   private final Spreading spreading = new Spreading();
   private final AtomicLong nextRefresh;
+  private final AtomicLong calls = new AtomicLong();
   private volatile Optional<ServiceNode> leader = Optional.empty();
   private volatile Optional<ServiceNode> besideMaster = Optional.empty();
 
@@ -50,7 +58,11 @@ final class PreferredNodes {
 
   PreferredNodes(HttpTransport transport, long now) {
     this.transport = transport;
-    this.nextRefresh = new AtomicLong(now + FIRST_REFRESH_NANOS);
+    this.nextRefresh =
+        new AtomicLong(
+            now
+                + ThreadLocalRandom.current()
+                    .nextLong(REFRESH_NANOS, MAX_FIRST_INTERVALS * REFRESH_NANOS));
   }
 
   /**
@@ -64,7 +76,8 @@ final class PreferredNodes {
       return Optional.empty();
     }
     long due = nextRefresh.get();
-    if (now - due >= 0 && nextRefresh.compareAndSet(due, now + REFRESH_NANOS)) {
+    boolean isDue = now - due >= 0 || calls.incrementAndGet() == CALLS_BEFORE_REFRESH;
+    if (isDue && nextRefresh.compareAndSet(due, now + REFRESH_NANOS)) {
       refresh();
     }
     return (prefersLeader ? leader : besideMaster).filter(node -> !transport.isDown(node));

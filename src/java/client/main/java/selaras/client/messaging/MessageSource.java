@@ -39,7 +39,7 @@ import selaras.selector.Selector;
 
 /** A queue from which this process consumes messages. Safe for use by many threads. */
 public final class MessageSource {
-  /** The most messages that a poll gets by HTTP. Over the link, it can get more. */
+  /** A node's default limit for the entries of a call, and for a grant over HTTP. */
   public static final int MAX_BATCH = 100;
 
   private static final int MAX_FAILURE_KINDS = 16;

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 import selaras.client.http.Answer;
 import selaras.client.http.Backoff;
 import selaras.client.http.DelayedTasks;
-import selaras.client.http.Dialogue;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Transport;
+import selaras.client.http.link.NoLinkException;
 import selaras.credit.SerialSteps;
 
 /** Gets the grants of all consumers of a client to a node: on a link, or else over HTTP. */
@@ -160,11 +160,11 @@ public final class SharedSubscription {
    */
   void ended(Answer reply, Throwable failure, boolean wasHeard, List<OutgoingGrant> open) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof Dialogue.Unsupported) {
+    if (cause instanceof NoLinkException) {
       linkAgainAt = System.nanoTime() + RETRY_LINK_AFTER.toNanos();
       open.forEach(it -> it.hasFailed = true); // this proves nothing about failures over HTTP
     }
-    if (cause instanceof Dialogue.Unsupported || (reply != null && reply.isSuccess())) {
+    if (cause instanceof NoLinkException || (reply != null && reply.isSuccess())) {
       open.forEach(it -> it.pool.responded(Map.of(), 0));
       return;
     }

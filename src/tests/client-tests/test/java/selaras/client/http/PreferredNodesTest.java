@@ -191,6 +191,17 @@ final class PreferredNodesTest {
   }
 
   @Test
+  void newClient_connectsToTheOtherNodes_onlyWhenItHasWork() {
+    pass(9);
+    for (int call = 1; call < PreferredNodes.CALLS_BEFORE_REFRESH; call++) {
+      assertThat(send()).isEqualTo("usual");
+    }
+    assertThat(master.server.calls()).isEmpty();
+
+    Eventually.holds("the master is found", WAIT, () -> send().equals("master"));
+  }
+
+  @Test
   void singleAddress_isNeverAskedForItsRole() {
     try (HttpTransport balanced = connect(master)) {
       for (int i = 0; i < 5; i++) {

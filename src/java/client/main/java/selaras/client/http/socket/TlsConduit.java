@@ -2,10 +2,13 @@ package selaras.client.http.socket;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -18,6 +21,17 @@ import javax.net.ssl.SSLParameters;
 
 /** A conduit with TLS, whose peer has shown a trusted certificate for the host of the node. */
 final class TlsConduit implements Conduit {
+  /**
+   * Limits the handshakes that compute at once in this JVM. Hundreds of them would end no sooner,
+   * and would leave the application's threads almost no processor time.
+   */
+  private static final Semaphore COMPUTING =
+      new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
   private final SocketChannel channel;
   private final SSLEngine engine;
 
@@ -62,14 +76,33 @@ final class TlsConduit implements Conduit {
 
   private void shakeHands(SocketWait wait) throws IOException {
     ByteBuffer early = ByteBuffer.allocate(READ_BYTES);
-    engine.beginHandshake();
+    inTurn(engine::beginHandshake);
     continueHandshake();
     while (isShakingHands() || outgoing.hasRemaining()) {
       wait.until(channel, outgoing.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-      continueHandshake();
-      if (!read(early) || early.position() > 0) {
-        throw new EOFException("the connection ended during the TLS handshake");
+      inTurn(
+          () -> {
+            continueHandshake();
+            if (!read(early) || early.position() > 0) {
+              throw new EOFException("the connection ended during the TLS handshake");
+            }
+          });
+    }
+  }
+
+  /** The wait is short, since a trust manager may hold its turn while it calls a server. */
+  private static void inTurn(Step step) throws IOException {
+    try {
+      boolean hasTurn =
+          COMPUTING.tryAcquire(Handshake.MAX_TIME.toMillis() / 2, TimeUnit.MILLISECONDS);
+      try {
+        step.run();
+      } finally {
+        COMPUTING.release(hasTurn ? 1 : 0);
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the client is closed");
     }
   }
 

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +28,6 @@ import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
 import selaras.client.http.DelayedTasks;
 import selaras.client.http.Dialogue;
-import selaras.client.http.Dialogue.Unsupported;
 import selaras.client.http.HttpTransport;
 import selaras.client.http.NoAnswerException;
 import selaras.client.http.Route;
@@ -171,7 +174,7 @@ final class CallsOverLinksTest {
     connect(node, other);
 
     assertThat(failureOf(transport.open(RECEIVE, (json, pushed) -> {}).end()))
-        .isInstanceOf(Unsupported.class);
+        .isInstanceOf(NoLinkException.class);
     assertThat(sendMany(300, 1, PATIENT).stream().map(it -> it.number("connection")).distinct())
         .hasSizeLessThanOrEqualTo(6); // the sends have four, and may inherit those of other calls
   }
@@ -190,7 +193,7 @@ final class CallsOverLinksTest {
     connect(node);
     Supplier<CompletableFuture<Answer>> dialogue =
         () -> transport.open(RECEIVE, (json, pushed) -> {}).end();
-    assertThat(failureOf(dialogue.get())).isInstanceOf(Unsupported.class);
+    assertThat(failureOf(dialogue.get())).isInstanceOf(NoLinkException.class);
     node.upgrades = number -> consent.join();
 
     Eventually.holds(
@@ -241,12 +244,31 @@ final class CallsOverLinksTest {
   }
 
   @Test
+  void nodeIsBusyWithHandshakes_dialogueAddsNoneAtAnotherNode() throws IOException {
+    Dialogue dialogue;
+    try (var busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      URI secure = URI.create("https://127.0.0.1:" + busy.getLocalPort());
+      ServiceNodes order = ServiceNodes.inOrder(List.of(secure, other.uri()));
+      transport =
+          new HttpTransport(order, tasks, System::nanoTime, Optional::empty, Optional.empty());
+      dialogue = transport.open(RECEIVE, (json, pushed) -> {});
+
+      assertThat(dialogue.end())
+          .failsWithin(Duration.ofSeconds(3))
+          .withThrowableOfType(TimeoutException.class);
+      assertThat(other.connections).isEmpty();
+    }
+
+    assertThat(mayHaveBeenApplied(dialogue.end())).isFalse();
+  }
+
+  @Test
   void dialogue_thatTheLinkDoesNotOffer_isUnsupported() {
     node.operations = List.of("POST /queue/produce/");
     connect(node);
 
     assertThat(failureOf(transport.open(RECEIVE, (json, pushed) -> {}).end()))
-        .isInstanceOf(Unsupported.class);
+        .isInstanceOf(NoLinkException.class);
   }
 
   @Test
