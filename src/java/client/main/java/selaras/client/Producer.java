@@ -29,6 +29,12 @@ import selaras.content.Content;
 
 /** Sends the objects of a program as messages or jobs, and reports refusals by exceptions. */
 final class Producer {
+  /**
+   * The fields that choose a partition. Such a message shares no call, since one unavailable
+   * partition would fail the messages for all others.
+   */
+  private static final List<String> ROUTING = List.of("key", "name", "dedup_id", "job_id");
+
   private final ClientParts parts;
   private final MessageSender sender;
   private final JobClient jobs;
@@ -69,10 +75,16 @@ final class Producer {
   }
 
   private Answer send(Target to, Payload.Message entry, Optional<LockFence> fence) {
-    Answer answer = produce(to, List.of(entry), fence).part(0);
+    boolean mayShare = fence.isEmpty() && ROUTING.stream().noneMatch(entry.members()::has);
+    Answer answer =
+        mayShare
+            ? ServiceCalls.await(sender.sendWhenRoom(to, entry)).asProblem()
+            : produce(to, List.of(entry), fence).part(0);
     for (String member : List.of("member", "detail")) {
       if (answer.body().has(member)) { // the caller knows nothing of a batch
-        answer.body().addProperty(member, answer.string(member).replace("messages[0].", ""));
+        answer
+            .body()
+            .addProperty(member, answer.string(member).replaceAll("messages\\[\\d+]\\.", ""));
       }
     }
     return ServiceCalls.successful(answer);

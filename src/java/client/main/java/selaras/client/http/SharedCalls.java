@@ -249,7 +249,8 @@ public final class SharedCalls<T> {
         gathered = delayedTasks.afterOrAtClose(atMost, this::sendWaiting);
         return;
       }
-      if (overdue == null || (areCallersLooping() && callsInFlight > 0)) {
+      // if each response released a call, those of a slow period would stay, and be ever smaller
+      if (overdue == null || callsInFlight >= (areCallersLooping() ? 1 : MAX_UNSHARED)) {
         return;
       }
     } finally {
@@ -267,6 +268,10 @@ public final class SharedCalls<T> {
         });
   }
 
+  private static boolean isLastingRefusal(Answer answer) {
+    return !answer.isSuccess() && !answer.isPassingRefusal();
+  }
+
   private void sendAlone(Entry<T> entry) {
     List<Entry<T>> alone = new ArrayList<>(List.of(entry));
     call(alone).whenComplete((answer, failure) -> answered(alone, answer, failure));
@@ -278,10 +283,12 @@ public final class SharedCalls<T> {
       return;
     }
     for (int i = 0; i < batch.size(); i++) {
-      if (failure == null) {
-        batch.get(i).answer().complete(answer.part(i));
-      } else {
+      if (failure != null) {
         batch.get(i).answer().completeExceptionally(failure);
+      } else if (awaitsCallers && batch.size() > 1 && isLastingRefusal(answer.part(i))) {
+        sendAlone(batch.get(i)); // only a call of its own gets all the details
+      } else {
+        batch.get(i).answer().complete(answer.part(i));
       }
     }
   }

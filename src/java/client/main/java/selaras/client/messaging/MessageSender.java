@@ -46,9 +46,7 @@ public final class MessageSender {
     this.timeouts = timeouts;
   }
 
-  private CompletableFuture<Answer> send(Outgoing message) {
-    Target to = message.target();
-    Payload.Message entry = message.entry();
+  private CompletableFuture<Answer> send(Target to, Payload.Message entry) {
     if (entry.length() > MAX_SHARED_CHARS) {
       return Batches.send(1, () -> send(to, List.of(entry), Optional.empty()))
           .thenApply(answer -> answer.part(0));
@@ -74,7 +72,12 @@ public final class MessageSender {
    * does.
    */
   public CompletableFuture<Answer> sendWhenRoom(Outgoing message) {
-    return RoomWait.repeat(timeouts.total(), () -> send(message));
+    return RoomWait.repeat(timeouts.total(), () -> send(message.target(), message.entry()));
+  }
+
+  /** Does the same for an entry that is the same in every attempt. */
+  public CompletableFuture<Answer> sendWhenRoom(Target to, Payload.Message entry) {
+    return RoomWait.repeat(timeouts.total(), () -> send(to, entry));
   }
 
   /**

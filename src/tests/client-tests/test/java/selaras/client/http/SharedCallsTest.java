@@ -146,6 +146,26 @@ final class SharedCallsTest {
   }
 
   @Test
+  void callsThatHavePiledUp_endWithoutSuccessors_soTheirEntriesShareAgain() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      for (int entry = 0; entry < 50; entry++) {
+        ofThreads.send(entry);
+        ofThreads.sendWaiting(); // as its timer does while the node is slow
+      }
+
+      for (int call = 0; call < 43; call++) {
+        clock.addAndGet(Duration.ofMillis(10).toNanos());
+        ofThreads.send(call);
+        answers.get(call).complete(answer(200, new JsonObject()));
+      }
+
+      assertThat(calls).hasSize(51);
+      assertThat(calls.getLast()).hasSize(43);
+    }
+  }
+
+  @Test
   void blockedCallers_thatBeginToLoop_mergeIntoOneCall() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
       var ofThreads = ofThreads(frozen);
