@@ -144,10 +144,18 @@ local function claim_shared(p, args, program)
 end
 
 -- Returns nothing if the consumer may go on; else 'standby', or 'unconfirmed' if a heartbeat is awaited.
--- args  see queue/consume
-function turns.claim(p, args)
-  local claim = args.turns == 'single' and claim_single or claim_shared
-  return claim(p, args, leases.program_of(args.consumer))
+-- args    see queue/consume
+-- tokens  of the calls, which name their programs if args has no consumer. Those are admitted, so none stands by
+function turns.claim(p, args, tokens)
+  if args.turns == 'single' then
+    return claim_single(p, args, leases.program_of(args.consumer))
+  end
+  local previous, refusal
+  for _, id in ipairs(args.consumer and {args.consumer} or tokens) do
+    local program = leases.program_of(id)
+    refusal, previous = program ~= previous and claim_shared(p, args, program), program
+  end
+  return refusal
 end
 
 return turns

@@ -381,14 +381,14 @@ final class ConsumeCall {
         && (!request.sent() || request.numbered().isPresent());
   }
 
-  /** Tells the consumers of a program apart only if need be, since equal calls share a script. */
+  /** Tells consumers and programs apart only if need be, since equal calls share a script. */
   private String consumer() {
     boolean needsOwnId = definition.policy().hasSingleConsumer() || command.holdsGroups();
     return command
         .caller()
         .consumer()
-        .map(Consume.Named::name)
-        .map(name -> needsOwnId ? name.mark() : name.programMark())
+        .filter(any -> needsOwnId || !command.dispatch().isAdmitted())
+        .map(it -> needsOwnId ? it.name().mark() : it.name().programMark())
         .orElse("");
   }
 
