@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { LockLostError, Reject, Selaras } from "selaras";
 
 const client = new Selaras({ name: "driver", timeoutMs: Number(process.env.DRIVER_TIMEOUT_MS) });
+const pools = {};
 let finished = false;
 
 // The cases have no long run of digits inside a string.
@@ -34,7 +35,7 @@ async function doWork(work, signal, facts) {
   if (work.reject) throw new Reject(work.reject);
 }
 
-function worker({ queue, forwardTo, reply, ...options }) {
+function worker({ queue, forwardTo, reply, pool, ...options }) {
   const handle = async (message) => {
     const { body, properties, deliveries, key, priority, signal, join } = message;
     const work = body?.work ?? {};
@@ -48,7 +49,8 @@ function worker({ queue, forwardTo, reply, ...options }) {
     if (work.results) return listOf(client.results(message));
     return work.no_json ? new Set() : work.length ? "x".repeat(work.length) : work.result;
   };
-  client.worker(queue, handle, options);
+  const owner = pool ? (pools[pool] ??= client.pool({ concurrency: pool })) : client;
+  owner.worker(queue, handle, options);
 }
 
 function batchWorker({ queue, ...options }) {

@@ -16,6 +16,7 @@ WITH_TASKS = sys.argv[1:] == ["asyncio"]
 client = (selaras.AsyncSelaras if WITH_TASKS else selaras.Selaras)(
     name="driver", timeout=int(os.environ["DRIVER_TIMEOUT_MS"]) / 1000
 )
+pools = {}
 finished = threading.Event()
 output = threading.Lock()
 
@@ -84,7 +85,7 @@ def work_of(message):
     return message.body.get("work", {}) if isinstance(message.body, dict) else {}
 
 
-def worker(queue, forward_to=None, reply=None, **options):
+def worker(queue, forward_to=None, reply=None, pool=None, **options):
     async def handle(message):
         if forward_to:
             await result_of(client.send(forward_to, message.body, properties=message.properties))
@@ -106,7 +107,8 @@ def worker(queue, forward_to=None, reply=None, **options):
             return await list_of(client.results(message))
         return {"no JSON"} if "no_json" in work else "x" * work["length"] if "length" in work else work.get("result")
 
-    client.worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
+    owner = pools.setdefault(pool, client.pool(concurrency=pool)) if pool else client
+    owner.worker(queue, handle if WITH_TASKS else lambda message: complete(handle(message)), **options)
 
 
 def batch_worker(queue, **options):

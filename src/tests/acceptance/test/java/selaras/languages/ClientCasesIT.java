@@ -18,12 +18,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import selaras.client.Selaras;
+import selaras.compatibility.ReleaseBuild;
 import selaras.jms.SelarasConnectionFactory;
 import selaras.jms.destination.SelarasQueue;
 import selaras.testing.Certificate;
 import selaras.testing.Eventually;
+import selaras.testing.Ports;
+import selaras.testing.cluster.NodeProcess;
 import selaras.testing.http.Answer;
+import selaras.testing.http.Api;
+import selaras.testing.neighbour.RealRedis;
 import selaras.web.sns.AwsClients;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -612,6 +619,60 @@ final class ClientCasesIT extends ClientCases {
           assertThat(driver.network.hasLinkCarriedAMessage()).isTrue();
           assertThat(driver.network.connectionsOpened()).isLessThanOrEqualTo(6);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"this build, 0", "last release, 0", "last release, 1000"})
+  void workersAndPools_withoutLinksOrAtTheLastRelease_loseNoAttempt(
+      String build, int linksMax, @TempDir Path home) throws Exception {
+    Path root = build.equals("this build") ? Path.of("") : ReleaseBuild.LAST.build();
+    int port = Ports.free(2);
+    String members = "node-1=127.0.0.1:%d:%d".formatted(port, port + 1);
+    Map<String, String> settings = Map.of("api.links.max", "" + linksMax);
+    try (RealRedis redis = RealRedis.inMemory();
+        var node = new NodeProcess(root, home, "node-1", port, members, redis.uri(), settings)) {
+      NodeProcess.awaitReady(List.of(node));
+      clients
+          .startAt(port)
+          .each(
+              driver -> {
+                receivesInEveryWay(driver, new Api(port, BOUND));
+                assertThat(driver.network.hasLinkCarriedAMessage()).isEqualTo(linksMax > 0);
+              });
+    }
+  }
+
+  private static void receivesInEveryWay(Driver driver, Api node) throws Exception {
+    driver.run("worker", "queue:'$-one'");
+    driver.run("worker", "queue:'$-many',concurrency:3");
+    driver.run("batch_worker", "queue:'$-lists',size:5");
+    driver.run("worker", "queue:'$-pooled',pool:2");
+    driver.run("worker", "queue:'$-limited',pool:2,concurrency:1");
+    List<String> queues = List.of("one", "many", "lists", "pooled", "limited");
+    for (String queue : queues) {
+      driver.run("send_all", "to:'$-" + queue + "',messages:" + messages(10, "{" + WAITS + "}"));
+    }
+    driver.event("began", 6);
+    driver.network.disconnect();
+    driver.run("submit", "to:'$-many',message:{work:{result:7}},options:{job_id:'j'}");
+    assertThat(driver.events("began")).as("one for each slot").hasSize(6);
+
+    driver.run("finish", "");
+
+    assertThat(driver.run("result", "queue:'$-many',job_id:'j'")).isEqualTo(json("7"));
+    for (String queue : queues) {
+      String path = "/queue/stats/" + driver.name + "-" + queue;
+      long count = queue.equals("many") ? 11 : 10;
+      Eventually.holds(path, BOUND, () -> node.get(1, path).number("acknowledged") == count);
+    }
+    driver.network.loseMessage(918_273_645);
+    node.post(1, "/queue/produce/" + driver.name + "-many", "{\"message\":918273645}").ok();
+    driver.event("began", 42);
+    assertThat(driver.network.hasLostResponse()).isTrue();
+    assertThat(driver.events("began")).hasSize(42).allMatch(it -> number(it, "deliveries") == 1);
+    startRun(driver, 50_000);
+    driver.signal("TERM");
+    assertThat(driver.exitStatus()).isZero();
   }
 
   private static int startRun(Driver driver, int graceMillis) {

@@ -51,6 +51,12 @@ final class Clients implements AutoCloseable {
     return start(ServerSocketFactory.getDefault(), "https", environment);
   }
 
+  /** Starts drivers that use a node outside the cluster. */
+  Clients startAt(int port) throws IOException {
+    Map<String, String> environment = Map.of("DRIVER_TIMEOUT_MS", "30000");
+    return start(List.of(port), ServerSocketFactory.getDefault(), "http", environment);
+  }
+
   /** Starts drivers that reach the nodes over TLS with this certificate. */
   Clients startWithTls(Certificate certificate, Map<String, String> environment)
       throws IOException, GeneralSecurityException {
@@ -68,12 +74,22 @@ final class Clients implements AutoCloseable {
 
   private Clients start(ServerSocketFactory sockets, String scheme, Map<String, String> environment)
       throws IOException {
+    List<Integer> ports = TestCluster.NODES.stream().map(cluster::httpPort).toList();
+    return start(ports, sockets, scheme, environment);
+  }
+
+  private Clients start(
+      List<Integer> ports,
+      ServerSocketFactory sockets,
+      String scheme,
+      Map<String, String> environment)
+      throws IOException {
     close();
     Path place = OTHER_DRIVER == null ? Packages.place() : Path.of(".");
     Map<String, String> commands =
         OTHER_DRIVER == null ? Packages.drivers() : Map.of("other", OTHER_DRIVER);
     for (Map.Entry<String, String> command : commands.entrySet()) {
-      FaultyNetwork network = new FaultyNetwork(cluster, sockets);
+      FaultyNetwork network = new FaultyNetwork(ports, sockets);
       ProcessBuilder program = new ProcessBuilder("bash", "-c", "exec " + command.getValue());
       Map<String, String> variables = program.directory(place.toFile()).environment();
       variables.put("SELARAS_NODES", network.addresses(scheme));

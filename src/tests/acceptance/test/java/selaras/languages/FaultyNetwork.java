@@ -40,10 +40,16 @@ public final class FaultyNetwork implements AutoCloseable {
   private volatile boolean hasLinkCarriedAMessage;
 
   public FaultyNetwork(TestCluster cluster, ServerSocketFactory factory) throws IOException {
-    for (int node : TestCluster.NODES) {
+    this(TestCluster.NODES.stream().map(cluster::httpPort).toList(), factory);
+  }
+
+  /** Leads to the nodes with these HTTP ports, which are numbered from 1. */
+  FaultyNetwork(List<Integer> ports, ServerSocketFactory factory) throws IOException {
+    for (int port : ports) {
       ServerSocket entrance = factory.createServerSocket(0, 200, LOOPBACK);
       entrances.add(entrance);
-      Thread.ofVirtual().start(() -> accept(entrance, node, cluster.httpPort(node)));
+      int node = entrances.size();
+      Thread.ofVirtual().start(() -> accept(entrance, node, port));
     }
   }
 
