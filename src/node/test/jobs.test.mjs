@@ -32,12 +32,11 @@ const lastStepOf = (state, reason = "") =>
   });
 const jobs = (...numbers) => ({ messages: numbers.map((n) => delivery(n, { job_id: `j${n}` })) });
 
-test("submits share a call, and take no plain message for a job", async (t) => {
-  const { client, bodies } = await standIn(t, { [SEND]: [submitted, { success: true, message_id: "m" }] });
+test("submits share a call", async (t) => {
+  const { client, bodies } = await standIn(t, { [SEND]: [submitted] });
   const all = await Promise.all([client.submit("q", 1, { key: "ann" }), client.submit("q", 2, { jobId: "j" })]);
   assert.match(all.map((it) => it.id).join(), /^\{ann\}.+,j$/);
-  await assert.rejects(client.submit("q", 3), { message: /plain message/, mayHaveBeenApplied: true });
-  assert.equal(bodies(SEND).length, 2);
+  assert.equal(bodies(SEND).length, 1);
 });
 
 test("a unique job has the handle of the job that it joins, and is never sent as a plain name", async (t) => {

@@ -43,12 +43,9 @@ def jobs(*numbers):
     return {"messages": [delivery(number, job_id=f"j{number}") for number in numbers]}
 
 
-def test_plain_message_is_not_taken_for_a_job(node, client):
-    node.on(SEND, submitted, {"success": True, "message_id": "m"}, submitted)
+def test_job_id_begins_with_its_key_and_is_only_for_submit(node, client):
+    node.on(SEND, submitted)
     assert client.submit("q", 1, key="ann").id.startswith("{ann}")
-    with pytest.raises(SelarasError, match="plain message") as failure:
-        client.submit("q", 2)
-    assert failure.value.may_have_been_applied
     with pytest.raises(TypeError, match="submit"):
         client.send_all("q", [Outgoing(1, job_id="j")])
 

@@ -1,7 +1,7 @@
 // Submits jobs, and asks what has become of them.
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import { isRefusal, JobFailedError, JobTimeoutError, SelarasError, UnavailableError } from "../errors";
+import { isRefusal, JobFailedError, JobTimeoutError, UnavailableError } from "../errors";
 import type { JobOptions, OutgoingJob } from "../messages/messages";
 import { entriesOf, entryOf, JOB_OPTIONS, type Sender } from "../messages/sender";
 import type { Outcome } from "../transport/shared";
@@ -262,8 +262,7 @@ export class Jobs {
   }
 
   stored<R>(queue: string, { job_id: id, duplicate }: Outcome): Job<R> {
-    if (typeof id === "string") return new Job(this, { queue, id }, duplicate === true);
-    throw new SelarasError("a node older than release 0.7 has stored a plain message, and no job", undefined, true);
+    return new Job(this, { queue, id: id as string }, duplicate === true);
   }
 }
 

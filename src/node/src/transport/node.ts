@@ -24,7 +24,7 @@ export interface Response {
   readonly retryAfterMs: number;
 }
 
-/** What a node says about itself. Older nodes have neither field. */
+/** What a node says about itself. */
 export interface RoleReport {
   readonly master_epoch?: number;
   readonly cpu_percent?: number;

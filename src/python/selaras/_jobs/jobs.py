@@ -227,8 +227,6 @@ class Jobs:
         return [self.stored(queue, answer) for answer in self._sender.store_many(path, jobs, fence, are_jobs=True)]
 
     def stored(self, queue: str, answer: dict[str, Any]) -> Job:
-        if "job_id" not in answer:
-            raise SelarasError("a node older than release 0.7 has stored a plain message, and no job", None, True)
         return Job(self, queue, answer["job_id"], answer.get("duplicate", False))
 
     def end_waits(self) -> None:

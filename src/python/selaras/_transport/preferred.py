@@ -57,7 +57,7 @@ class PreferredNode:
 
 
 def _ask(node: Node, authorization: str, cancel: Flag) -> dict[str, int]:
-    """Returns the numbers that a node reports about itself. Older nodes have none."""
+    """Returns the numbers that a node reports about itself."""
     with suppress(NoResponse, Unreadable, Cancelled):
         if not cancel.is_set():
             body = node.ask(Request("GET", "/role", None, authorization), _ANSWER_SECONDS, cancel).body
