@@ -12,6 +12,7 @@ export class Queues {
   /** The grants that wait for a message. Each returns whether it has ended. */
   waiting = new Set();
   count = 0;
+  letsGrantsStand = true;
 
   add(queue, ...bodies) {
     const messages = bodies.map((message) => delivery(++this.count, { message }));
@@ -24,7 +25,7 @@ export class Queues {
   }
 
   /** Returns the responses, of which there are none if all queues are empty. */
-  lease({ max, limits = {}, queues, poll_id }) {
+  lease({ max, limits = {}, queues, poll_id, leases = 0 }) {
     return queues
       .toSorted((a, b) => (b.priority ?? 0) - (a.priority ?? 0))
       .flatMap(({ queue }) => {
@@ -32,7 +33,7 @@ export class Queues {
         if (refusal) return { queue, status: refusal.status, body: refusal };
         const messages = this.ready.get(queue)?.splice(0, Math.min(max, limits[queue] ?? max)) ?? [];
         max -= messages.length;
-        for (const message of messages) this.leased.set(message.receipt, { queue, poll_id, message });
+        for (const message of messages) this.leased.set(message.receipt, { queue, poll_id, message, number: leases });
         return messages.length ? { queue, status: 200, body: { messages } } : [];
       });
   }
@@ -40,14 +41,19 @@ export class Queues {
   /** Calls back with the result. Returns functions that end the wait with and without it. */
   spend(grant, done) {
     const began = performance.now();
+    let [spent, leases] = [0, 0];
     const cancel = () => (clearTimeout(timer), this.waiting.delete(attempt));
     const attempt = (isLast) => {
-      const responses = this.waiting.has(attempt) && this.lease(grant);
+      const responses = this.waiting.has(attempt) && this.lease({ ...grant, max: grant.max - spent, leases });
       if (!responses || (!responses.length && !isLast)) return;
-      cancel();
+      const count = responses[0]?.body.messages?.length;
+      const next_lease = grant.standing && this.letsGrantsStand && count && !isLast ? ++leases : undefined;
+      if (next_lease) spent += count;
+      else cancel();
       const empty = grant.queues.length > 1 ? [] : [{ queue: grant.queues[0].queue, status: 200, body: {} }];
       const { pool, number } = grant;
-      done({ pool, number, waited_ms: performance.now() - began, responses: responses.length ? responses : empty });
+      const waited_ms = performance.now() - began;
+      done({ pool, number, waited_ms, next_lease, responses: responses.length ? responses : empty });
     };
     const timer = setTimeout(() => attempt(true), grant.wait_ms).unref();
     this.waiting.add(attempt);
@@ -56,10 +62,11 @@ export class Queues {
   }
 
   /** Answers a call other than a subscription. */
-  settle({ path, body: { receipt, receipts = [receipt], poll_id } }) {
+  settle({ path, body: { receipt, receipts = [receipt], poll_id, from_lease = 0 } }) {
     const [, , verb, queue] = path.split("/");
     for (const [its, lease] of verb === "ack" || verb === "nack" ? this.leased : []) {
-      if (!receipts.includes(its) && !(lease.poll_id === poll_id && lease.queue === queue)) continue;
+      const isWithdrawn = lease.poll_id === poll_id && lease.queue === queue && lease.number >= from_lease;
+      if (!receipts.includes(its) && !isWithdrawn) continue;
       this.leased.delete(its);
       if (verb === "ack") this.acked.push(lease.message.message);
       else this.ready.get(queue).unshift(lease.message);
@@ -79,6 +86,10 @@ class Subscription {
   take({ credit = [], end = [], drop = [] }) {
     for (const grant of credit) {
       const known = this.pools.get(grant.pool);
+      if (known?.number === grant.number && known.standing) {
+        known.max = Math.max(known.max, grant.max);
+        this.queues.wake();
+      }
       if (known?.number >= grant.number) continue;
       const whole = { ...grant, queues: grant.queues ?? known.queues };
       this.pools.set(grant.pool, Object.assign(whole, this.queues.spend(whole, this.send)));

@@ -51,6 +51,60 @@ for (const mode of MODES) {
   });
 }
 
+/** Starts a worker of three slots, whose second grant has brought the running messages "a" and "b" one by one. */
+async function startWithTwoRunning(t, letsGrantsStand = true) {
+  const { node, queues, client } = await start(t);
+  const [ends, seen] = [new Map(), []];
+  queues.letsGrantsStand = letsGrantsStand;
+  const handle = ({ body }) => (seen.push(body), body && new Promise((end) => ends.set(body, end)));
+  client.worker("q", handle, { concurrency: 3 });
+  for (const body of ["", "a", "b"]) {
+    queues.add("q", body);
+    await eventually(() => seen.includes(body) && queues.acked.length === 1);
+  }
+  const latestGrant = () => [...[...node.subscriptions.values()].at(-1).pools.values()][0];
+  return { node, queues, ends, seen, latestGrant };
+}
+
+for (const [stands, takesCarried] of [
+  [true, true],
+  [true, false],
+  [false, true],
+]) {
+  test(`only a freed slot adds credit: standing ${stands}, carried ${takesCarried}`, async (t) => {
+    const { node, queues, ends, seen, latestGrant } = await startWithTwoRunning(t, stands);
+    const { number } = latestGrant();
+    node.takesCarried = takesCarried;
+    queues.add("q", "c", "d", "e");
+    await eventually(() => seen.includes("c"));
+    await sleep(100);
+    assert.equal(queues.leased.size, 3);
+    ends.get("a")();
+    await eventually(() => seen.includes("d"));
+    await sleep(100);
+    assert.deepEqual([queues.leased.size, latestGrant().number === number], [3, stands]);
+  });
+}
+
+test("a broken standing grant is withdrawn without its running messages", async (t) => {
+  const { node, queues, seen } = await startWithTwoRunning(t);
+  node.sockets.forEach((it) => it.destroy());
+  queues.add("q", "c");
+  await eventually(() => seen.includes("c"));
+  assert.deepEqual(seen, ["", "a", "b", "c"]);
+  assert.equal(asks(node, NACK)[0].body.from_lease, 2);
+});
+
+test("a standing grant is not repeated in the next subscription", async (t) => {
+  const { node, queues, latestGrant } = await startWithTwoRunning(t);
+  const { poll_id } = latestGrant();
+  await sleep(1000); // an earlier end counts as a failure
+  const [link] = node.links.clients;
+  node.serve({ type: END_OF_WAIT, id: asks(node, "/receive")[0].id }, link);
+  await eventually(() => node.subscriptions.size === 2 && queues.waiting.size === 1);
+  assert.deepEqual([latestGrant().max, latestGrant().poll_id === poll_id, asks(node, NACK)], [1, false, []]);
+});
+
 test("an acknowledgement carries the next grant", async (t) => {
   const { node, queues, client } = await start(t);
   queues.add("q", 1, 2, 3);

@@ -153,7 +153,7 @@ class Handler(BaseHTTPRequestHandler):
 class StandIn(ThreadingHTTPServer):
     request_queue_size = 200
     tls = None
-    takes_carried_credit = True
+    takes_carried_credit = lets_grants_stand = True
     holds_grants = is_mute = False
     """Whether subscriptions ask no queue for now, and whether they send no notes."""
     connections = upgrades = waited_ms = 0

@@ -110,6 +110,7 @@ class Subscription:
     def __init__(self, link, call_id, ask, body):
         self._link, self._id, self._ask = link, call_id, ask
         self._queues, self._numbers, self._ended, self._open, self._sending = {}, {}, set(), set(), []
+        self._totals = {}
         self._mutex = threading.Lock()
         self.name = body["subscription"]
         self.is_over = False
@@ -127,12 +128,14 @@ class Subscription:
     def grant(self, grant):
         pool = grant["pool"]
         with self._mutex:
+            if grant["number"] == self._numbers.get(pool):
+                self._totals[pool] = max(self._totals[pool], grant["max"])
             if self.is_over or grant["number"] <= self._numbers.get(pool, 0):
                 return
             if pool in self._open:
                 self._link.server.violations.append(f"a second open grant: {grant}")
             self._open.add(pool)
-            self._numbers[pool] = grant["number"]
+            self._numbers[pool], self._totals[pool] = grant["number"], grant["max"]
             self._queues[pool] = grant.get("queues") or self._queues[pool]
         in_background(self._serve, grant)
 
@@ -147,23 +150,33 @@ class Subscription:
         self._link.reply(self._id, problem["status"], json.dumps(problem).encode())
 
     def _serve(self, grant):
-        pool, server, pushes = grant["pool"], self._link.server, []
+        pool, server, spent = grant["pool"], self._link.server, 0
 
         def is_over():
             return self.is_over or (pool, grant["number"]) in self._ended
 
-        while server.holds_grants and not is_over():
-            time.sleep(0.01)
-        result = result_of(self._ask, grant, self._queues[pool], is_over, pushes)
+        for next_lease in itertools.count(1):
+            while (server.holds_grants or spent == self._totals[pool]) and not is_over():
+                time.sleep(0.01)
+            pushes, rest = [], grant | {"max": self._totals[pool] - spent}
+            result = result_of(self._ask, rest, self._queues[pool], is_over, pushes)
+            if not (pushes and grant.get("standing") and server.lets_grants_stand) or is_over():
+                break
+            spent += len(pushes)
+            self._send(b'{"next_lease":%d,%b' % (next_lease, result[1:]), pushes)
         with self._mutex:
             self._sending.append(pool)
             self._open.discard(pool)
+        self._send(result, pushes)
+        self._sending.remove(pool)
+
+    def _send(self, result, pushes):
+        server = self._link.server
         if result is HANG_UP:
             self._link.hang_up()
         elif not server.is_mute:
             result = result.replace(b'"waited_ms":0', b'"waited_ms":%d' % server.waited_ms, 1)
             self._link.send(9, self._id, strings(b'{"results":[%b]}' % result), pushes)
-        self._sending.remove(pool)
 
 
 class Link:

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 from conftest import ACK, CONSUME, EXTEND, NACK, Backlog, delivery, eventually, late, problem, running_node
-from stand_in_link import DECLINE
+from stand_in_link import DECLINE, HANG_UP
 
 from selaras import Selaras
 from selaras._delivery.grants import parse_results
@@ -44,6 +44,32 @@ def test_acknowledgement_carries_the_next_grant_and_a_note_repeats_it(node, clie
     eventually(lambda: len(node.bodies(ACK)) == 3)
     credit = node.bodies(ACK)[0]["credit"]
     assert (credit["subscription"], credit["max"], "queues" in credit) == (node.subscriptions[0].name, 1, False)
+
+
+@pytest.mark.parametrize("stands", [True, False])
+def test_only_a_freed_slot_adds_credit(node, client, stands):
+    node.lets_grants_stand, ends, seen = stands, threading.Semaphore(0), []
+    node.on(CONSUME, Backlog("q", 10))
+    client.worker("q", lambda message: seen.append(message.id) or ends.acquire(timeout=20), concurrency=3)
+    for count in (3, 4, 5, 6):
+        eventually(lambda count=count: len(seen) == count)
+        late(None, 0.1)()
+        assert len(seen) == count
+        ends.release()
+    eventually(lambda: len(seen) == 7)
+    totals = [(it["number"], it["max"]) for it in grants(node.subscriptions[0])]
+    assert totals == [(1, 3), *((2, n) if stands else (n + 1, 1) for n in (1, 2, 3, 4))]
+    assert "standing" not in grants(node.subscriptions[0])[0]
+    ends.release(10)
+
+
+def test_broken_standing_grant_is_withdrawn_without_its_running_messages(node, client):
+    end = threading.Event()
+    node.on(CONSUME, {"messages": []}, {"messages": [delivery(1)]}, {"messages": [delivery(2)]}, HANG_UP, {})
+    client.worker("q", lambda message: end.wait(20), concurrency=3)
+    eventually(lambda: node.withdrawals)
+    assert node.withdrawals[0]["from_lease"] == 2
+    end.set()
 
 
 def test_only_handler_waits_for_a_slow_acknowledgement_although_its_message_has_come(node, client):

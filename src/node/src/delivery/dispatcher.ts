@@ -1,6 +1,6 @@
 import { SelarasError } from "../errors";
 import { type Answer, deliveriesOf, Grant, type Source } from "./grant";
-import { type Channels, Receiver } from "./receiver";
+import { answersOf, type Channels, Receiver } from "./receiver";
 import { now, sleep, within } from "../support/time";
 import { nextTurn } from "../support/timers";
 import { UnwrittenAcks } from "./unwritten-acks";
@@ -72,7 +72,7 @@ export class Dispatcher {
     const { open } = this;
     if (!open?.grant.limits.has(consumer)) return;
     open.grant.end();
-    if (!(await within(LEAVING_MS, open.handedOut))) consumer.noteLost(open.grant.id);
+    if (!(await within(LEAVING_MS, open.handedOut))) consumer.noteLost(open.grant);
   }
 
   occupy(): void {
@@ -84,10 +84,11 @@ export class Dispatcher {
     this.changed(member);
   }
 
-  /** Notes that the member may have room again. An open grant that skips it is replaced. */
+  /** Notes that the member may have room again. An open grant that skips it is replaced, and a standing one raised. */
   changed(member: Member): void {
     const grant = this.open?.grant;
     if (grant?.limits.size && !grant.limits.has(member.consumer) && member.room()) grant.end();
+    grant?.raise(Math.min(member.room(), POLL_MAX));
     this.wake();
   }
 
@@ -132,7 +133,19 @@ export class Dispatcher {
   private async spend(grant: Grant): Promise<void> {
     const began = now();
     const members = new Map([...grant.limits.keys()].map((it) => [it, this.members.get(it)!]));
-    const handedOut = this.receiver!.receive(grant).then((answers) => this.handOut(grant, members, answers));
+    // A short list takes a whole slot, and a single slot is spent by any result.
+    if (!this.isShared && this.size === 1 && this.slots > 1) {
+      grant.onResult = (result) => {
+        grant.nextLease = result.next_lease;
+        grant.received += result.responses[0]!.pushed!;
+        this.handOut(grant, members, answersOf(grant, result));
+        members.forEach((it) => this.changed(it));
+      };
+    }
+    const handedOut = this.receiver!.receive(grant).then((answers) => {
+      this.open = undefined;
+      return this.handOut(grant, members, answers);
+    });
     this.open = { grant, handedOut };
     if (!this.hasBacklog) this.acks.hurry(); // they can carry this grant
     if ((await handedOut) && !grant.isEnding) await sleep(began + EMPTY_MS - now(), grant.closing).catch(() => {});
@@ -140,7 +153,6 @@ export class Dispatcher {
 
   /** Returns whether the queues had nothing to say. */
   private handOut(grant: Grant, members: Map<Source, Member>, answers: Answer[]): boolean {
-    this.open = undefined;
     if (grant.heldMs >= ACCEPTED_MS) members.forEach((it) => it.accepted());
     this.hasBeenServed ||= answers.length ? answers.some((it) => "polled" in it) : !grant.isEnding;
     const count = answers.reduce((sum, it) => sum + ("polled" in it ? deliveriesOf(it.polled).length : 0), 0);
@@ -148,8 +160,8 @@ export class Dispatcher {
     for (const answer of answers) {
       const isLost =
         "failure" in answer && (!(answer.failure instanceof SelarasError) || answer.failure.mayHaveBeenApplied);
-      if (isLost) answer.consumer.noteLost(grant.id);
-      members.get(answer.consumer)!.take(answer, count === grant.max && count > 1);
+      if (isLost) answer.consumer.noteLost(grant);
+      members.get(answer.consumer)!.take(answer, (count === grant.max && count > 1) || grant.received === grant.max);
     }
     return members.size > 0 && !count && answers.every((it) => "polled" in it && !it.polled.standby);
   }

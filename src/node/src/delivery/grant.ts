@@ -34,7 +34,7 @@ export interface Source {
   /** How a grant names it. */
   readonly entry: object;
   /** Notes a grant that may have leased messages which never arrived. */
-  noteLost(pollId: string): void;
+  noteLost(grant: Grant): void;
 }
 
 /** What a grant has brought from one queue. */
@@ -46,6 +46,7 @@ export interface Result {
   readonly pool: number;
   readonly number: number;
   readonly waited_ms?: number;
+  readonly next_lease?: number;
   readonly responses: {
     queue: string;
     status: number;
@@ -101,7 +102,7 @@ class Sending {
   }
 }
 
-/** Credit for up to `max` messages from the queues of one pool. */
+/** Credit for up to `max` messages from the queues of one pool. That total grows while the grant stands. */
 export class Grant {
   readonly id = randomUUID();
   /** Is set once it has left for its current channel. */
@@ -110,7 +111,13 @@ export class Grant {
   heldMs = 0;
   /** Whether its result is wanted now. */
   isEnding = false;
-  onEnd?: () => void;
+  /** Tells its channel that it is ending, or has a higher total. */
+  onChange?: () => void;
+  /** Takes the results that leave it open. Only a grant that has this asks to stand. */
+  onResult?: (result: Result) => void;
+  received = 0;
+  /** Where a withdrawal begins. It is set once a result has left the grant open. */
+  nextLease?: number;
 
   /**
    * @param consumers all of the pool. It is the same array for as long as they do not change
@@ -121,7 +128,7 @@ export class Grant {
   constructor(
     readonly pool: number,
     readonly number: number,
-    readonly max: number,
+    public max: number,
     readonly consumers: readonly Source[],
     readonly limits: ReadonlyMap<Source, number>,
     readonly closing: AbortSignal,
@@ -131,13 +138,22 @@ export class Grant {
   end(): void {
     if (this.isEnding) return;
     this.isEnding = true;
-    this.onEnd?.();
+    this.onChange?.();
   }
 
-  /** Returns its fields, and notes that it is sent. */
-  send(waitMs: number, withQueues: boolean): object {
+  /** Lets a standing grant bring this many more messages. */
+  raise(credit: number): void {
+    if (!this.nextLease || this.isEnding || this.received + credit <= this.max) return;
+    this.max = this.received + credit;
+    this.onChange?.();
+  }
+
+  /** Returns its fields, and notes that it is sent. A 0.10 node refuses `standing` in the body of `POST /receive`. */
+  send(waitMs: number, withQueues: boolean, mayStand = false): object {
     this.sending ??= new Sending();
     const { pool, number, max, consumers } = this;
+    const standing = (mayStand && !!this.onResult) || undefined;
+    if (this.nextLease) return { pool, number, poll_id: this.id, max, standing };
     const limitOf = (it: Source) => this.limits.get(it) ?? 0;
     const lower = consumers.filter((it) => limitOf(it) < max).map((it) => [it.queue, limitOf(it)] as const);
     return {
@@ -145,6 +161,7 @@ export class Grant {
       number,
       poll_id: this.id,
       max,
+      standing,
       wait_ms: this.isEnding || !this.limits.size ? 0 : Math.ceil(waitMs),
       limits: lower.length ? Object.fromEntries(lower) : undefined,
       concurrency: withQueues ? this.concurrency : undefined,

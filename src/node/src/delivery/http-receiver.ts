@@ -39,7 +39,7 @@ export class HttpReceiver implements Channel {
       const offer = { grant, resolve, reject };
       this.pools.add(grant.pool);
       this.waiting.add(offer);
-      grant.onEnd = () => this.waiting.delete(offer) && resolve(undefined);
+      grant.onChange = () => this.waiting.delete(offer) && resolve(undefined);
       this.plan();
     });
   }
@@ -76,7 +76,7 @@ export class HttpReceiver implements Channel {
   private async call(offers: Offer[], waitMs: number): Promise<void> {
     const unwanted = new AbortController();
     for (const { grant } of offers) {
-      grant.onEnd = () => offers.every((it) => it.grant.closing.aborted) && unwanted.abort();
+      grant.onChange = () => offers.every((it) => it.grant.closing.aborted) && unwanted.abort();
     }
     try {
       const body = JSON.stringify({ credit: offers.map((it) => it.grant.send(waitMs, true)) });

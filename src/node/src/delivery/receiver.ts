@@ -73,7 +73,7 @@ export class Receiver {
   /** Never fails: a failure of the whole grant is one of each of its queues. */
   async receive(grant: Grant): Promise<Answer[]> {
     try {
-      while (!grant.isEnding) {
+      while (!grant.isEnding && !grant.nextLease) {
         const channel = await this.channels.best(grant.closing);
         if (grant.isEnding) break;
         if (channel !== this.channel) this.leave();
@@ -83,7 +83,7 @@ export class Receiver {
           .offer(grant)
           .finally(() => (grant.heldMs += now() - (grant.sending?.time ?? now())));
         if (result) return answersOf(grant, result);
-        grant.sending = grant.onEnd = undefined;
+        grant.sending = grant.onChange = undefined;
       }
       return [];
     } catch (failure) {
@@ -101,7 +101,7 @@ export class Receiver {
   }
 }
 
-function answersOf(grant: Grant, { responses, waited_ms: waitedMs }: Result): Answer[] {
+export function answersOf(grant: Grant, { responses, waited_ms: waitedMs }: Result): Answer[] {
   return responses.flatMap(({ queue, status, body, retry_after: seconds = 0 }): Answer | [] => {
     const consumer = grant.consumers.find((it) => it.queue === queue);
     if (!consumer || !grant.limits.has(consumer)) return [];

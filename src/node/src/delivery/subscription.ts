@@ -66,17 +66,17 @@ export class Subscription implements Channel {
       if (!this.pools.has(grant.pool)) this.pools.set(grant.pool, undefined);
       this.drops.delete(grant.pool);
       this.open.set(grant.pool, offer);
-      grant.onEnd = () => this.end(offer);
+      grant.onChange = () => (grant.isEnding ? this.end(offer) : this.plan(this.due, offer));
       this.plan(this.due, offer);
     });
   }
 
   carry(grant: Grant): object | undefined {
     const offer = this.open.get(grant.pool);
-    if (offer?.grant !== grant || grant.sending || this.pools.get(grant.pool) !== grant.consumers) return undefined;
-    this.due.delete(offer);
-    offer.timer = after(CARRIED_MS, () => this.repeat(offer)).unref();
-    return { credit: Object.assign(grant.send(WAIT_MS, false), { subscription: this.id }) };
+    if (offer?.grant !== grant || this.pools.get(grant.pool) !== grant.consumers) return undefined;
+    if ((grant.sending && !grant.nextLease) || !this.due.delete(offer)) return undefined;
+    offer.timer ??= after(CARRIED_MS, () => this.repeat(offer)).unref();
+    return { credit: Object.assign(grant.send(WAIT_MS, false, true), { subscription: this.id }) };
   }
 
   drop(pool: number): void {
@@ -110,7 +110,7 @@ export class Subscription implements Channel {
     let [credit, size]: [string[], number] = [[], 0];
     for (const offer of this.due) {
       const { pool, consumers } = offer.grant;
-      const json = JSON.stringify(offer.grant.send(WAIT_MS, this.pools.get(pool) !== consumers));
+      const json = JSON.stringify(offer.grant.send(WAIT_MS, this.pools.get(pool) !== consumers, !!this.dialogue));
       this.pools.set(pool, consumers);
       this.due.delete(offer);
       credit.push(json);
@@ -163,7 +163,8 @@ export class Subscription implements Channel {
     for (const result of results) {
       const offer = this.open.get(result.pool);
       // Each pool gets its own turn, so that its acknowledgements leave before another handler can block the loop.
-      if (offer?.grant.number === result.number) setImmediate(this.take(offer).resolve, result);
+      if (offer?.grant.number !== result.number) continue;
+      setImmediate(result.next_lease ? offer.grant.onResult! : this.take(offer).resolve, result);
     }
     for (const { status, body } of responses) {
       if (status < 300) continue;
@@ -212,13 +213,13 @@ export class Subscription implements Channel {
     this.finish(receiveFailure(this.route.node, why, true));
   }
 
-  /** Without a failure, the open grants have leased nothing, and are repeated at once. */
+  /** Without a failure, the open grants have leased nothing more. They end after the results that came before. */
   private finish(failure?: SelarasError): void {
     this.stop();
     clearTimeout(this.ending);
     for (const offer of this.open.values()) {
-      if (failure) this.take(offer).reject(failure);
-      else this.take(offer).resolve(undefined);
+      const { resolve, reject } = this.take(offer);
+      setImmediate(() => (failure ? reject(failure) : resolve(undefined)));
     }
   }
 
@@ -231,7 +232,7 @@ export class Subscription implements Channel {
 
   private take(offer: OpenOffer): OpenOffer {
     clearTimeout(offer.timer);
-    offer.grant.onEnd = undefined;
+    offer.grant.onChange = undefined;
     this.open.delete(offer.grant.pool);
     this.due.delete(offer);
     this.ends.delete(offer);

@@ -3,7 +3,7 @@ import { setMaxListeners } from "node:events";
 import type { Dispatcher } from "../delivery/dispatcher";
 import { CancelRequestedError, isRefusal, UnavailableError } from "../errors";
 import { type Nack, stackTraceOf } from "./failures";
-import type { Source } from "../delivery/grant";
+import type { Grant, Source } from "../delivery/grant";
 import { Taken } from "./handling";
 import { stringify, withMembers } from "../support/json";
 import { Lease } from "../locks/lease";
@@ -36,6 +36,11 @@ interface Ack {
   result?: string;
 }
 
+interface Withdrawal {
+  poll_id: string;
+  from_lease?: number;
+}
+
 interface Extension {
   receipt: string;
   timeoutMs: number;
@@ -55,8 +60,8 @@ export class Consumer implements Source {
   private readonly restarts: SharedCalls<string>;
   /** The nacks under way, by their fields as JSON. */
   private readonly nacks = new Map<string, SharedCalls<string>>();
-  private unanswered?: string;
-  private withdrawn?: string;
+  private unanswered?: Withdrawal;
+  private withdrawn?: Withdrawal;
   private isStopping = false;
 
   constructor(
@@ -101,15 +106,15 @@ export class Consumer implements Source {
     this.abandoning.abort();
   }
 
-  noteLost(pollId: string): void {
-    this.unanswered = pollId;
+  noteLost(grant: Grant): void {
+    this.unanswered = { poll_id: grant.id, from_lease: grant.nextLease };
   }
 
   /** Gives back the messages of a lost grant, without using up an attempt. */
   async withdraw(timeoutMs: number, signal?: AbortSignal): Promise<void> {
     if (!this.unanswered) return;
     this.withdrawn = this.unanswered;
-    await this.transport.send(this.call("nack", { poll_id: this.unanswered, consumer: this.name }, timeoutMs, signal));
+    await this.transport.send(this.call("nack", { ...this.unanswered, consumer: this.name }, timeoutMs, signal));
     this.unanswered = undefined;
   }
 
@@ -203,7 +208,7 @@ export class Consumer implements Source {
 
   /** Lets another consumer be the single active one, even if the last poll arrives after this call. */
   async close(): Promise<void> {
-    const body = { consumer: this.name, closed: true, poll_id: this.withdrawn };
+    const body = { consumer: this.name, closed: true, poll_id: this.withdrawn?.poll_id };
     await this.transport.send(this.call("heartbeat", body, SHORT_CALL_MS)).catch(() => {});
   }
 

@@ -39,6 +39,7 @@ class Result:
     waited: float = 0
     pauses: dict[str, float] = field(default_factory=dict)
     """The Retry-After of each queue that has one."""
+    is_last: bool = True
 
     def shows_success(self) -> bool:
         return self.is_answer and (not self.outcomes or any(isinstance(it, dict) for it in self.outcomes.values()))
@@ -49,6 +50,7 @@ class Grant:
     pool: int
     number: int
     most: int
+    """A total, which grows while the grant stands."""
     queues: list[dict[str, Any]]
     """The same list for as long as the pool's queues do not change."""
     limits: dict[str, int]
@@ -56,14 +58,22 @@ class Grant:
     on_result: Callable[[Grant, Result], None]
     concurrency: int | None = None
     """The size of a worker pool, which the console shows."""
+    may_stand: bool = False
+    received: int = 0
+    next_lease: int = 0
+    """Where a withdrawal begins. It is 0 until a result has left the grant open."""
     poll_id: str = field(default_factory=lambda: uuid.uuid4().hex)
     sent: float = field(default_factory=now)
     is_ending: bool = False
     is_accepted: bool = False
     """Whether it has been open for so long that the node cannot have refused a queue."""
 
-    def to_json(self, wait: float, with_queues: bool) -> dict[str, Any]:
+    def to_json(self, wait: float, with_queues: bool, in_note: bool = False) -> dict[str, Any]:
         members: dict[str, Any] = {"pool": self.pool, "number": self.number, "poll_id": self.poll_id, "max": self.most}
+        if self.may_stand and in_note:  # a 0.10 node ignores it there, but refuses it in a call to /receive
+            members["standing"] = True
+        if self.next_lease:
+            return members
         members["wait_ms"] = max(0, round(1000 * wait)) if self.limits else 0
         if with_queues and self.concurrency:
             members["concurrency"] = self.concurrency
@@ -90,7 +100,7 @@ class Surroundings:
 
 
 class Carrier(ABC):
-    """Takes grants to one node, and gives each exactly one result. Only the loop calls it."""
+    """Takes grants to one node, and gives each exactly one last result. Only the loop calls it."""
 
     def __init__(self, way: Way, surroundings: Surroundings) -> None:
         self.way = way
@@ -148,7 +158,7 @@ class Carrier(ABC):
             outcomes[queue] = body if status < 300 else error_of(body, status >= 500)
             if status >= 300 and self.way.judge(Response(status, body, 0)):
                 self._on_doubt()
-        return Result(outcomes, True, result.get("waited_ms", 0) / 1000, pauses)
+        return Result(outcomes, True, result.get("waited_ms", 0) / 1000, pauses, "next_lease" not in result)
 
 
 def parse_results(text: bytes, pushes: Sequence[Push] = ()) -> list[dict[str, Any]] | None:

@@ -81,27 +81,14 @@ class Slots(Generic[M]):
     def _refresh(self) -> None:
         self._is_due = False
         if self._open:
+            self._raise_total(*self._open)
             self._hurry_if_outdated(*self._open)
         elif not self.workers:
             self.receiver.remove(self)
-        elif (carrier := self.receiver.carrier) and (grant := self._next_grant() or self._description()):
+        elif (carrier := self.receiver.carrier) and (grant := self._next_grant()):
             self._has_grown = False
             self._open = grant, carrier
             carrier.give(grant)
-
-    def _description(self) -> Grant | None:
-        """A full pool names its new queues in a grant that skips them all, so that the console knows their consumer."""
-        if not (self._has_grown and self.is_shared):
-            return None
-        if not (queues := [it._entry for it in self.workers if not it._stopping.is_set()]):
-            return None
-        self._number += 1
-        self._granted = []
-        return Grant(self.id, self._number, 1, queues, {}, self._resume, concurrency=self.concurrency, is_ending=True)
-
-    def _resume(self, _grant: Grant, _result: Result) -> None:
-        self._open = None
-        self.refresh_soon()
 
     def _hurry_if_outdated(self, grant: Grant, carrier: Carrier) -> None:
         stops = [it._stopping.is_set() for it in self._granted]
@@ -112,27 +99,40 @@ class Slots(Generic[M]):
             grant.is_ending = True
             carrier.hurry(grant, all(stops))
 
+    def _raise_total(self, grant: Grant, carrier: Carrier) -> None:
+        if grant.next_lease and (total := grant.received + sum(self._rooms(self._free()).values())) > grant.most:
+            grant.most = total
+            carrier.give(grant)
+
+    def _free(self) -> int:
+        free = 0 if self._is_paused else self.concurrency - sum(it._busy() for it in (*self.workers, *self._lingering))
+        return free - self.unready()  # read last, since a slot becomes unready before its run ends
+
+    def _rooms(self, free: int) -> dict[M, int]:
+        """Only a pool of one queue can have a handler of lists."""
+        return {it: min(n * it._size, POLL_MAX) for it in self.workers if (n := min(it._room(), free)) > 0}
+
     def _next_grant(self) -> Grant | None:
-        free = self.concurrency - sum(it._busy() for it in (*self.workers, *self._lingering))
-        free -= self.unready()  # read last, since a slot becomes unready before its run ends
-        if free <= 0 or self._is_paused:
-            return None
-        # Only a pool of one queue can have a handler of lists.
-        rooms = {it: min(min(room, free) * it._size, POLL_MAX) for it in self.workers if (room := it._room())}
+        rooms = self._rooms(free := self._free())
         active = [it for it in self.workers if it in rooms or not it._stopping.is_set()]
         if active != self._active:
             self._active, self._queues = active, [it._entry for it in active]
-        if not rooms:
+        # A full pool names its new queues in a grant that skips them all, so that the console knows their consumer.
+        if not (rooms or (self._has_grown and self.is_shared and active)):
             return None
         self._number += 1
         self._granted = list(rooms)
-        most = min(sum(rooms.values()), max(free, *rooms.values()), POLL_MAX)
+        most = min(sum(rooms.values()), max(free, *rooms.values()), POLL_MAX) if rooms else 1
         limits = {worker.queue: room for worker, room in rooms.items()}
         size = self.concurrency if self.is_shared else None
-        return Grant(self.id, self._number, most, self._queues, limits, self._take, concurrency=size)
+        # A short list takes a whole slot, and a single slot is spent by any result.
+        stands = not self.is_shared and active[0]._size == 1 and self.concurrency > 1
+        return Grant(self.id, self._number, most, self._queues, limits, self._take, size, stands, is_ending=not rooms)
 
     def _take(self, grant: Grant, result: Result) -> None:
-        self._open, granted, self._granted = None, self._granted, []
+        granted = self._granted
+        if result.is_last:
+            self._open, self._granted = None, []
         self.refresh_soon()
         self.has_been_served |= grant.is_accepted or result.shows_success()
         is_for_all = not result.outcomes or grant.is_accepted or grant.is_ending

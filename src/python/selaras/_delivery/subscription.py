@@ -36,7 +36,7 @@ class Subscription(Carrier):
         self._grants: dict[int, Grant] = {}
         self._carried: set[Grant] = set()
         """Those that only an acknowledgement has taken to the node."""
-        self._unsent: list[Grant] = []
+        self._unsent: dict[Grant, None] = {}
         self._known: dict[int, list[dict[str, Any]]] = {}
         """The queues that the node has for each pool."""
         self._quiet_ticks = 0
@@ -45,9 +45,9 @@ class Subscription(Carrier):
     def give(self, grant: Grant) -> None:
         self._carried.discard(grant)
         self._grants[grant.pool] = grant
-        self._unsent.append(grant)
-        if len(self._unsent) == 1:
+        if not self._unsent:
             self._loop.post(self._flush)
+        self._unsent[grant] = None
 
     def can_carry(self, grant: Grant) -> bool:
         return self._known.get(grant.pool) is grant.queues
@@ -59,7 +59,7 @@ class Subscription(Carrier):
 
     def hurry(self, grant: Grant, is_stop: bool) -> None:
         if grant in self._unsent and self._known.get(grant.pool) is not grant.queues:  # so nothing has carried it
-            self._unsent.remove(grant)
+            del self._unsent[grant]
             return self._grants.pop(grant.pool).end(Result())
         if grant in self._carried:
             self.give(grant)
@@ -90,8 +90,8 @@ class Subscription(Carrier):
         return self._call_id is not None and self._link.is_receiving(self._call_id)
 
     def _flush(self) -> None:
-        grants, self._unsent = [it for it in self._unsent if self._grants.get(it.pool) is it], []
-        entries = [grant.to_json(_WAIT_SECONDS, with_queues=not self.can_carry(grant)) for grant in grants]
+        grants, self._unsent = [it for it in self._unsent if self._grants.get(it.pool) is it], {}
+        entries = [it.to_json(_WAIT_SECONDS, not self.can_carry(it), self._call_id is not None) for it in grants]
         self._known.update((grant.pool, grant.queues) for grant in grants)
         for credit in batches(entries, _GRANTS_PER_NOTE, _NOTE_BYTES):
             if self._call_id is None:
@@ -132,8 +132,12 @@ class Subscription(Carrier):
         for each in results:
             grant = self._grants.get(each["pool"])
             if grant and grant.number == each["number"]:
-                del self._grants[grant.pool]
-                self._carried.discard(grant)
+                if "next_lease" in each:
+                    grant.next_lease = each["next_lease"]
+                    grant.received += each["responses"][0]["pushed"]
+                else:
+                    del self._grants[grant.pool]
+                    self._carried.discard(grant)
                 grant.end(self._result_of(self._without_outdated_refusals(each)))
 
     def _without_outdated_refusals(self, result: dict[str, Any]) -> dict[str, Any]:

@@ -112,9 +112,9 @@ class Consumer:
         with suppress(SelarasError, Cancelled):
             self._transport.send(self._call("heartbeat", {"consumer": self._name}), _SHORT_CALL_SECONDS, cancel)
 
-    def withdraw(self, poll_id: str, stopping: Flag) -> None:
+    def withdraw(self, poll_id: str, from_lease: int, stopping: Flag) -> None:
         """Gives back the messages of a grant whose result was lost."""
-        call = self._call("nack", {"poll_id": poll_id, "consumer": self._name})
+        call = self._call("nack", given(poll_id=poll_id, from_lease=from_lease or None, consumer=self._name))
         if stopping.is_set():
             self._transport.send(call, _SHORT_CALL_SECONDS, Flag())
         else:

@@ -62,7 +62,7 @@ class Intake:
         if grant.is_accepted:  # an idle subscription has worked, although nothing was delivered
             self._failures = 0
         if isinstance(outcome, SelarasError):
-            self._take_failure(outcome, grant.poll_id, result.pauses.get(self._consumer.queue, 0))
+            self._take_failure(outcome, grant, result.pauses.get(self._consumer.queue, 0))
             return {}
         if outcome is None and (not result.is_answer or result.outcomes or grant.is_ending):
             return {}  # the node may not have reached this queue
@@ -114,30 +114,32 @@ class Intake:
         self._holds -= 1
         self._on_change()
 
-    def _take_failure(self, failure: SelarasError, poll_id: str, retry_after: float) -> None:
+    def _take_failure(self, failure: SelarasError, grant: Grant, retry_after: float) -> None:
         # The delivery of an unreadable message must count, so that it ends as a dead letter.
         if failure.may_have_been_applied and not isinstance(failure, Unreadable):
-            self.withdrawn, self.is_withdrawing = poll_id, True
-            self._withdraw(poll_id)
+            self.withdrawn, self.is_withdrawing = grant.poll_id, True
+            self._withdraw(grant)
         if not isinstance(failure, Interrupted):
             asked = min(retry_after, _RETRY_AFTER_MAX_SECONDS) * random.uniform(1, 1.5)
             self._pause(max(backoff(self._failures + 1), asked))
             self.note_failure(failure)
 
-    def _withdraw(self, poll_id: str) -> None:
+    def _withdraw(self, grant: Grant) -> None:
         """No later message may overtake those that a lost result has leased."""
-        then = partial(self._end_withdrawal, poll_id, self._stopping.is_set())
-        self._receiver.chores.add(partial(self._consumer.withdraw, poll_id, self._stopping), then)
+        then = partial(self._end_withdrawal, grant, self._stopping.is_set())
+        self._receiver.chores.add(
+            partial(self._consumer.withdraw, grant.poll_id, grant.next_lease, self._stopping), then
+        )
 
-    def _end_withdrawal(self, poll_id: str, was_last: bool, failure: Exception | None) -> None:
+    def _end_withdrawal(self, grant: Grant, was_last: bool, failure: Exception | None) -> None:
         if failure is None or was_last:
             self.is_withdrawing = False
             self._on_change()
         elif isinstance(failure, Cancelled):
-            self._withdraw(poll_id)
+            self._withdraw(grant)
         else:
             self.note_failure(failure)
-            self._receiver.loop.later(backoff(self._failures), partial(self._withdraw, poll_id))
+            self._receiver.loop.later(backoff(self._failures), partial(self._withdraw, grant))
 
     def _stand_by(self, reason: str, sent: float) -> None:
         since = self._standby_since

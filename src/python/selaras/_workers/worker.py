@@ -199,7 +199,7 @@ class Worker:
         limit = answer.get("time_limit_ms", math.inf) / 1000
         runs = [self._run_of(deliveries[at : at + size], start, limit) for at in range(0, len(deliveries), size)]
         for run in runs:
-            run.is_of_backlog = len(deliveries) == grant.limits[self.queue] > 1
+            run.is_of_backlog = len(deliveries) == grant.limits[self.queue] > 1 or grant.received == grant.most
         if runs and runs[0].messages[0]._lease.is_stale():
             self._renewing += len(runs)
             run_pooled_or_here(partial(self._renew, runs))

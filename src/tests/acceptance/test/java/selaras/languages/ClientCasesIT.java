@@ -621,6 +621,11 @@ final class ClientCasesIT extends ClientCases {
         });
   }
 
+  @Test
+  void workersAndPools_linkBreaksUnderStandingCredit_loseNoAttempt() throws Exception {
+    each(driver -> receivesInEveryWay(driver, api));
+  }
+
   @ParameterizedTest
   @CsvSource({"this build, 0", "last release, 0", "last release, 1000"})
   void workersAndPools_withoutLinksOrAtTheLastRelease_loseNoAttempt(
