@@ -113,7 +113,9 @@ class Slots(Generic[M]):
         return {it: min(n * it._size, POLL_MAX) for it in self.workers if (n := min(it._room(), free)) > 0}
 
     def _next_grant(self) -> Grant | None:
-        rooms = self._rooms(free := self._free())
+        if (free := self._free()) <= 0 and not self._has_grown:
+            return None
+        rooms = self._rooms(free)
         active = [it for it in self.workers if it in rooms or not it._stopping.is_set()]
         if active != self._active:
             self._active, self._queues = active, [it._entry for it in active]
