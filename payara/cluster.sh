@@ -189,7 +189,6 @@ rolling_restart() {
   check_rolling_restart
   prepare
   install_app one-by-one
-  create_class_archive
   SAVE_SETTINGS=yes
   while [ -n "$waiting" ]; do
     await_leader                                # each restart may change it
