@@ -48,6 +48,15 @@ public class Node implements ServletContextListener {
   private static final Duration SERVER_BOUND = Duration.ofSeconds(18);
 
   /**
+   * The time for the notice, the handover and the running calls together. The rest of a stop must
+   * fit into the 30 s after which the supervisor and Compose kill a node.
+   */
+  private static final Duration LEAVING_MAX = Duration.ofSeconds(22);
+
+  private static final long HAND_OVER_MIN_MS = 8_000;
+  private static final long HAND_OVER_MAX_MS = 15_000;
+
+  /**
    * The time for the server to send the last responses. A call has ended when its response is
    * written, but the response may still be in the server's buffers.
    */
@@ -228,8 +237,9 @@ public class Node implements ServletContextListener {
   }
 
   /**
-   * Stops serving clients. Takes at most {@code stop.notice_ms}, eight seconds to hand over the
-   * master of Redis, two to hand over leadership, {@code stop.patience_ms}, and one more second.
+   * Stops serving clients. Takes at most {@code stop.notice_ms}, the {@linkplain #handOverTime time
+   * for the handover}, two seconds for the last transfer of leadership, {@code stop.patience_ms},
+   * and one more second.
    */
   private void leave() {
     LOG.log(Level.INFO, "{0} stops", parts.topology.self());
@@ -239,13 +249,32 @@ public class Node implements ServletContextListener {
     Parts.STATE.stopping();
     try {
       Thread.sleep(parts.settings.stopNotice);
-      parts.ownRedis.ifPresent(NodeFailover::handOver);
-      parts.consensus.handOver();
+      handOver(handOverTime());
       endCalls(parts.settings.stopPatience);
       Thread.sleep(LAST_ANSWERS_MILLIS);
       Parts.STATE.closeConnections();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns what the other steps leave of {@link #LEAVING_MAX}, within limits. */
+  private Duration handOverTime() {
+    Duration left = LEAVING_MAX.minus(parts.settings.stopNotice).minus(parts.settings.stopPatience);
+    return Duration.ofMillis(Math.clamp(left.toMillis(), HAND_OVER_MIN_MS, HAND_OVER_MAX_MS));
+  }
+
+  /** The Redis master moves first, since that needs a leader. This node serves meanwhile. */
+  private void handOver(Duration maxWait) {
+    long deadline = System.nanoTime() + maxWait.toNanos();
+    parts.ownRedis.ifPresent(
+        failover -> failover.handOver(maxWait, parts.consensus::isMajorityRunningElsewhere));
+    parts.consensus.handOver(Duration.ofNanos(deadline - System.nanoTime()));
+    if (System.nanoTime() - deadline >= 0) {
+      LOG.log(
+          Level.WARNING,
+          "the handover has not ended within {0} s; this node stops anyway",
+          maxWait.toSeconds());
     }
   }
 

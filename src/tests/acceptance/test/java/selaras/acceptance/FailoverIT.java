@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.acceptance.Calls.fresh;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
+import selaras.testing.Pause;
 import selaras.testing.cluster.TestCluster;
 
 @Tag("faults")
@@ -55,6 +57,44 @@ class FailoverIT {
     cluster.stop(old);
 
     everythingIsThere(old);
+  }
+
+  @Test
+  void nodeWithBothRolesStopped_whileTheOthersAreFrozen_servesUntilTheyTakeOver() {
+    int old = cluster.master();
+    makeLeader(old);
+    storeState(old);
+    List<Integer> others = TestCluster.othersThan(old);
+
+    CompletableFuture<Void> stop;
+    others.forEach(cluster::pause);
+    try {
+      stop = CompletableFuture.runAsync(() -> cluster.stop(old), Thread.ofPlatform()::start);
+      Eventually.holds("it stops", () -> cluster.api().get(old, "/health/ready").status() == 503);
+      Pause.millis(5_000);
+      calls.produce(old, name, "while it waits").ok();
+    } finally {
+      others.forEach(cluster::resume);
+    }
+    stop.join();
+
+    assertThat(cluster.master()).isNotEqualTo(old);
+    everythingIsThere(old);
+    assertThat(calls.consume(others.getFirst(), name).ok().string("message"))
+        .isEqualTo("while it waits");
+  }
+
+  private void makeLeader(int node) {
+    String successor = "{\"node_id\":\"node-%d\"}".formatted(node);
+    Eventually.holds(
+        "node " + node + " leads",
+        () -> {
+          int leader = cluster.leader();
+          if (leader != node) {
+            cluster.api().post(leader, "/cluster/leader", successor);
+          }
+          return leader == node;
+        });
   }
 
   @Test

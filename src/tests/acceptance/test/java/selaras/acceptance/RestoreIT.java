@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ class RestoreIT {
     for (int i = 0; i < 10; i++) {
       calls.produce(1, name, "m" + i).ok();
     }
-    ScriptedCluster.NODES.forEach(cluster::stop);
+    allStopAtOnceAndNoneWaitsForASuccessor();
 
     refusesDamagedBackups(backup);
     cluster.restore(backup);
@@ -58,6 +59,18 @@ class RestoreIT {
     calls.unlock(3, kept.string("lock_id")).ok();
     for (int i = 0; i < 10; i++) {
       assertThat(calls.consume(2, name).ok().string("message")).isEqualTo("m" + i);
+    }
+  }
+
+  private void allStopAtOnceAndNoneWaitsForASuccessor() {
+    ScriptedCluster.NODES.stream()
+        .map(n -> CompletableFuture.runAsync(() -> cluster.stop(n), Thread.ofPlatform()::start))
+        .toList()
+        .forEach(CompletableFuture::join);
+    for (int node : ScriptedCluster.NODES) {
+      assertThat(cluster.log(node))
+          .anyMatch(line -> line.endsWith("node-" + node + " stops"))
+          .noneMatch(line -> line.contains("the handover has not ended"));
     }
   }
 

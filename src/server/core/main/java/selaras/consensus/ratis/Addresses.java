@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -101,6 +102,28 @@ record Addresses(Topology topology) {
       return true;
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  /**
+   * Returns whether a process has the node's Raft port open, even if it does not respond. A proxy
+   * in front of a node that is down accepts the connection too, but then closes it.
+   */
+  static boolean isListening(Peer peer) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), 2 * PROBE_MILLIS);
+      return staysOpen(socket);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean staysOpen(Socket socket) throws IOException {
+    socket.setSoTimeout(PROBE_MILLIS / 2);
+    try {
+      return socket.getInputStream().read() >= 0;
+    } catch (SocketTimeoutException silent) {
+      return true;
     }
   }
 

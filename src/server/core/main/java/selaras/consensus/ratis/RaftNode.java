@@ -67,6 +67,7 @@ final class RaftNode implements AutoCloseable {
   final RatisStateMachine machine;
   final ReadBarrier barrier;
   final OwnLeadership own;
+  final Succession succession;
 
   private final RatisSettings settings;
   private final Addresses addresses;
@@ -153,6 +154,7 @@ final class RaftNode implements AutoCloseable {
             observer,
             leader,
             successor -> CompletableFuture.runAsync(() -> leave(successor), background));
+    this.succession = new Succession(division, addresses, this::handOver, background);
   }
 
   private LeaderWatch leaderWatch() {

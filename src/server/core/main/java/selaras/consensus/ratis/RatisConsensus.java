@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -388,12 +389,30 @@ public final class RatisConsensus
     Optional.ofNullable(raft).ifPresent(started -> started.redisProbed(view));
   }
 
-  /** Transfers the leadership to another node if this node leads. Takes at most two seconds. */
-  public void handOver() {
+  /**
+   * Transfers the leadership to another node if this node leads.
+   *
+   * @param maxWait how long to wait for a majority of the members that runs but does not respond;
+   *     the last transfer can take two more seconds
+   */
+  public void handOver(Duration maxWait) {
     RaftNode started = raft;
-    if (started != null) {
-      started.handOver();
+    try {
+      if (started != null) {
+        started.succession.handOver(maxWait);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Returns whether the other members whose processes run, however slowly, are a majority. Takes at
+   * most a second.
+   */
+  public boolean isMajorityRunningElsewhere() {
+    RaftNode started = raft;
+    return started != null && started.succession.isMajorityRunning();
   }
 
   private synchronized boolean isClosed() {

@@ -137,6 +137,10 @@ final class Lookout implements AutoCloseable {
     return watches.values().stream().anyMatch(ServerWatch::isLinkSilent);
   }
 
+  boolean isRefusedBy(String server) {
+    return Optional.ofNullable(watches.get(server)).filter(ServerWatch::isRefused).isPresent();
+  }
+
   void probeSoon() {
     watches.values().forEach(ServerWatch::probeSoon);
   }

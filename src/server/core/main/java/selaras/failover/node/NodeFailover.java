@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import selaras.async.Futures;
 import selaras.cluster.NodeId;
 import selaras.consensus.ConsensusException;
@@ -37,7 +37,9 @@ public final class NodeFailover
   /** For so long after the start or a master's end, the lack of a master is no cause to warn. */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private static final Duration HAND_OVER_MAX = Duration.ofSeconds(3);
+  /** A handover ends within this time, unless other machines are slow. */
+  private static final Duration USUAL_HAND_OVER = Duration.ofSeconds(3);
+
   private static final Duration FILLING_MAX = Duration.ofSeconds(5);
   private static final long IDLE_NANOS = Duration.ofMillis(200).toNanos();
   private static final long CALM_NANOS = Duration.ofSeconds(1).toNanos();
@@ -252,8 +254,8 @@ public final class NodeFailover
     MasterRecord latest = record;
     if (!latest.isServing()) {
       lookout.await(() -> record.isServing(), servedUntil + CHANGE_NANOS);
-      // a stopping node waits this long for its successor, so calls do too
-      lookout.await(() -> !record.isHandingOver(), servedUntil + HAND_OVER_MAX.toNanos());
+      // a planned change is worth a longer wait, since it is likely to end soon
+      lookout.await(() -> !record.isHandingOver(), servedUntil + USUAL_HAND_OVER.toNanos());
       latest = record;
     }
     if (!latest.isServing()) {
@@ -357,44 +359,68 @@ public final class NodeFailover
   }
 
   /**
-   * Prepares the other servers to serve without this node's, if they can. Takes eight seconds at
-   * most.
+   * Prepares the other servers to serve without this node's, if they can. This node's server
+   * remains the master until a successor is ready.
+   *
+   * @param isMajorityRunning whether enough other nodes run to take over, even if they are slow
    */
-  public void handOver() {
-    handOverMaster();
+  public void handOver(Duration maxWait, BooleanSupplier isMajorityRunning) {
+    long deadline = lookout.now() + maxWait.toNanos();
+    if (isOwnServerMaster() && record.voters().size() > 1) {
+      handOverMaster(deadline, isMajorityRunning);
+    }
     // the majority may include this node's server until another one has been filled
     lookout.await(
         () ->
             isOwnServerMaster() || !log.hasLeader() || !situation(record).awaitsReplacementOf(own),
-        lookout.now() + FILLING_MAX.toNanos());
+        Math.min(deadline, lookout.now() + FILLING_MAX.toNanos()));
   }
 
-  private void handOverMaster() {
-    long deadline = lookout.now() + HAND_OVER_MAX.toNanos();
+  private void handOverMaster(long deadline, BooleanSupplier isMajorityRunning) {
+    long usualEnd = lookout.now() + USUAL_HAND_OVER.toNanos();
+    long lastEpoch = record.epoch() + ATTEMPTS;
+    CompletableFuture<Boolean> ending = CompletableFuture.completedFuture(false);
     lookout.probeSoon();
-    for (int attempt = 0; attempt < ATTEMPTS && isOwnServerMaster() && log.hasLeader(); attempt++) {
-      if (!lookout.await(() -> situation(record).hasSuccessor(), lookout.now() + IDLE_NANOS)) {
-        break;
+    do {
+      MasterRecord latest = log.record();
+      if (ending.isDone() && isServedByOwn(latest) && canHandOver(latest)) {
+        ending = log.write(latest.handingOver(self));
       }
-      MasterRecord ended = log.record();
-      boolean isWritten =
-          ended.isServing()
-              && ended.master().equals(own)
-              && log.write(ended.handingOver(self))
-                  .completeOnTimeout(false, deadline - lookout.now(), TimeUnit.NANOSECONDS)
-                  .exceptionally(failure -> false)
-                  .join();
-      if (isWritten) {
-        lookout.await(() -> servesAfter(ended.epoch()), deadline);
+      if (lookout.await(this::hasOtherMaster, lookout.now() + IDLE_NANOS)) {
+        return;
       }
-    }
-    if (isOwnServerMaster() && record.voters().size() > 1) {
-      LOG.log(Level.INFO, "the Redis of this node stays the master, since no other can take over");
-    }
+    } while (lookout.now() < deadline
+        && !Thread.currentThread().isInterrupted()
+        && !(record.isServing() && record.epoch() >= lastEpoch)
+        && ((lookout.now() < usualEnd && canHandOver(record))
+            || (areOtherServersRunning() && isMajorityRunning.getAsBoolean())));
+    LOG.log(Level.INFO, "no other Redis has taken over from this node's as the master");
+  }
+
+  /** Returns whether an election could begin now, or has begun and can continue. */
+  private boolean canHandOver(MasterRecord latest) {
+    return log.hasLeader() && (!latest.isServing() || situation(latest).hasSuccessor());
+  }
+
+  /** Returns whether a majority without this node's server may only be slow or behind. */
+  private boolean areOtherServersRunning() {
+    MasterRecord latest = record;
+    return latest.voters().keySet().stream()
+            .filter(server -> !server.equals(own) && !lookout.isRefusedBy(server))
+            .count()
+        >= latest.majority();
+  }
+
+  private boolean hasOtherMaster() {
+    MasterRecord latest = record;
+    return latest.isServing() && !latest.master().equals(own);
   }
 
   private boolean isOwnServerMaster() {
-    MasterRecord latest = log.record();
+    return isServedByOwn(log.record());
+  }
+
+  private boolean isServedByOwn(MasterRecord latest) {
     return latest.isServing() && latest.master().equals(own);
   }
 

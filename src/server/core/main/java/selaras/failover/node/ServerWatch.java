@@ -47,6 +47,7 @@ final class ServerWatch implements AutoCloseable {
   private volatile long waitingSince = Long.MAX_VALUE;
 
   private volatile boolean isLinkSilent;
+  private volatile boolean isRefused;
   private ServerAccess.Probe probe;
   private int failures;
   private long failingSince;
@@ -84,6 +85,11 @@ final class ServerWatch implements AutoCloseable {
 
   boolean isLinkSilent() {
     return isLinkSilent;
+  }
+
+  /** Returns whether the server's process has ended, which silence alone does not show. */
+  boolean isRefused() {
+    return isRefused;
   }
 
   private void run() {
@@ -131,6 +137,7 @@ final class ServerWatch implements AutoCloseable {
         lookout.probeSoon();
       }
       failures = 0;
+      isRefused = false;
       isLinkSilent = reading.isLinkSilent();
       return Optional.of(new Sighting.Answered(reading.state(), floor, askedAt, lookout.now(), 0));
     } catch (ServerAccess.UnreachableException e) {
@@ -159,6 +166,7 @@ final class ServerWatch implements AutoCloseable {
   private Sighting failed(String problem, Absence absence, long askedAt) {
     disconnect();
     isLinkSilent = false;
+    isRefused = absence == Absence.LOST;
     if (failures++ == 0) {
       failingSince = askedAt;
     }

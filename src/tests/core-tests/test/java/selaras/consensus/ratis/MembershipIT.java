@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.consensus.ratis.RaftServers.BOUND;
 import static selaras.consensus.ratis.RaftServers.SNAPSHOT_ENTRIES;
 
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -207,6 +210,33 @@ final class MembershipIT {
         });
     servers.join(4);
     assertThat(addition.get(60, TimeUnit.SECONDS)).isEqualTo(new Changed(members(1, 2, 3, 4)));
+  }
+
+  @Test
+  void handOver_waitsForASilentMember_butNotForOneThatIsDown() throws Exception {
+    int leader = servers.leader();
+    int away = follower();
+    Peer address = servers.peer(away);
+    servers.stop(away);
+    Pause.millis(500);
+    var stopping =
+        new FutureTask<>(
+            () -> {
+              servers.consensus(leader).succession.handOver(Duration.ofMinutes(10));
+              return servers.leader();
+            });
+
+    // like the port of a frozen process
+    try (var silent = new ServerSocket()) {
+      silent.setReuseAddress(true);
+      silent.bind(new InetSocketAddress(address.host(), address.raftPort()), 1_000);
+      Thread.ofPlatform().daemon().start(stopping);
+      Pause.millis(1_000);
+      servers.submit(leader);
+      assertThat(stopping).isNotDone();
+    }
+
+    assertThat(stopping).succeedsWithin(BOUND).isNotEqualTo(leader);
   }
 
   /** Begins to add node 4, which does not run, to a busy cluster that waits long for it. */

@@ -178,7 +178,7 @@ final class ClockJumpIT {
     cluster.awaitHealth();
     awaitWarningsAbout(List.of(sick.address()));
 
-    master.failover().handOver();
+    master.handOver();
 
     assertThat(cluster.awaitHealth()).isSameAs(cluster.othersThan(master).getLast());
     correctClocks();

@@ -47,6 +47,10 @@ final class FailoverCluster implements AutoCloseable {
       return failover.status().orElseThrow();
     }
 
+    void handOver() {
+      failover.handOver(BOUND, raft::isMajorityRunningElsewhere);
+    }
+
     String address() {
       return "localhost:" + redis.port();
     }
@@ -126,7 +130,7 @@ final class FailoverCluster implements AutoCloseable {
     return machines.stream().filter(it -> it.address().equals(master)).findFirst().orElseThrow();
   }
 
-  private static boolean isHealthy(FailoverStatus status) {
+  static boolean isHealthy(FailoverStatus status) {
     return status.state() == FailoverStatus.State.SERVING
         && status.servers().stream().filter(it -> it.hasVote() && it.problem().isEmpty()).count()
             == 3;

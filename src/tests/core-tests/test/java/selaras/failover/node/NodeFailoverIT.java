@@ -41,6 +41,7 @@ import selaras.store.Polling;
 import selaras.store.StoreUnavailableException;
 import selaras.store.redis.RedisStore;
 import selaras.testing.Eventually;
+import selaras.testing.Pause;
 import selaras.testing.neighbour.RealRedis;
 
 @Tag("faults")
@@ -98,7 +99,7 @@ final class NodeFailoverIT {
             task -> Thread.ofPlatform().start(task));
     try {
       Eventually.holds("calls are made", () -> calls.get() > 20 || caller.isDone());
-      master.failover().handOver();
+      master.handOver();
       assertThat(cluster.awaitHealth()).isNotSameAs(master);
       long before = calls.get();
       Eventually.holds("calls go on", () -> calls.get() > before || caller.isDone());
@@ -109,19 +110,52 @@ final class NodeFailoverIT {
   }
 
   @Test
-  void calls_duringASlowHandOver_waitAsLongAsTheStoppingNode() {
+  void calls_duringASlowHandOver_waitThreeSeconds_andTheStoppingNodeLonger() {
     cluster.machines.forEach(it -> it.access().setCanSteer(false));
     long begun = System.nanoTime();
-    var stopping =
-        CompletableFuture.runAsync(master.failover()::handOver, Thread.ofPlatform()::start);
+    var stopping = CompletableFuture.runAsync(master::handOver, Thread.ofPlatform()::start);
     try {
       Eventually.holds("the epoch ends", BOUND, () -> !third.failover().record().isServing());
 
       assertThatThrownBy(third.failover()::awaitServing).hasMessageContaining("no master");
       assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(3));
+      Pause.millis(500);
+      assertThat(stopping).isNotDone();
     } finally {
       cluster.machines.forEach(it -> it.access().setCanSteer(true));
       stopping.join();
+    }
+  }
+
+  @Test
+  void handOver_whileAReplicaIsFrozen_keepsServingUntilItHasReturned() {
+    CompletableFuture<Void> stopping;
+    second.redis().pause();
+    try {
+      Eventually.holds("it is missed", BOUND, () -> !FailoverCluster.isHealthy(master.status()));
+      stopping = CompletableFuture.runAsync(master::handOver, Thread.ofPlatform()::start);
+      Pause.millis(1_000);
+
+      set("meanwhile", "served");
+      assertThat(stopping).isNotDone();
+    } finally {
+      second.redis().resume();
+    }
+    stopping.join();
+    assertThat(cluster.awaitHealth()).isNotSameAs(master);
+  }
+
+  @Test
+  void handOver_whileAReplicaIsDown_doesNotWait() {
+    second.redis().kill();
+    try {
+      Eventually.holds("it is missed", BOUND, () -> !FailoverCluster.isHealthy(master.status()));
+
+      assertThat(CompletableFuture.runAsync(master::handOver, Thread.ofPlatform()::start))
+          .succeedsWithin(BOUND.dividedBy(10));
+      assertThat(master.failover().record().master()).isEqualTo(master.address());
+    } finally {
+      second.redis().start();
     }
   }
 
@@ -131,7 +165,7 @@ final class NodeFailoverIT {
     var ended = third.failover().record();
     long counter =
         Long.parseLong(third.store().call(redis -> redis.hget(RedisStore.POSITION_KEY, "counter")));
-    master.failover().handOver();
+    master.handOver();
     assertThat(cluster.awaitHealth()).isNotSameAs(master);
 
     assertThat(third.failover().awaitStored(ended, counter, BOUND)).isTrue();
@@ -297,7 +331,7 @@ final class NodeFailoverIT {
         "a node without holds leads",
         BOUND,
         () -> {
-          former.raft().handOver();
+          former.raft().handOver(Duration.ZERO);
           return cluster.awaitLeader() != former;
         });
     Machine leader = cluster.awaitLeader();
