@@ -32,6 +32,7 @@ async function start(t) {
     for (let n = 0; n < count; n++) nodes.add(await after(10_000));
     return [...nodes];
   };
+  assert.equal(await after(9000), "usual");
   assert.equal(await after(1000), "master");
   return { usual, master, client, after, rounds };
 }

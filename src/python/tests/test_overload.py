@@ -36,7 +36,7 @@ def test_without_budget_a_slow_call_stays_at_a_busy_node_and_leaves_a_silent_one
     monkeypatch.setattr("selaras._transport.route._OPEN_SECONDS", 60)
     with running_node() as other, Selaras([node.address, other.address], timeout=4) as client:
         transport = client._transport
-        transport._usual, transport._preferred._next_refresh = 0, math.inf
+        transport._usual, transport._preferred._next_refresh, transport._preferred._calls = 0, math.inf, math.inf
         transport._budget.level = lambda moment: "none"
         other.on(SEND, {"message_id": "other"})
         node.on(SEND, late({"message_id": "busy"}, 2.5), lambda: end.wait(60) and {})

@@ -33,8 +33,21 @@ def cluster(node, skip_time, monkeypatch):
         master.on(SEND, {"message_id": "master"})
         master.on("/role", {"master_epoch": 1})
         made = Cluster(node, master, client, skip_time)
-        assert made.after(1) == "master"
+        assert made.after(60) == "master"
         yield made
+
+
+def test_new_client_asks_the_other_nodes_only_when_it_has_work(node, monkeypatch):
+    monkeypatch.setattr(preferred, "spawn", lambda name, work: work())
+    monkeypatch.setattr(preferred, "_REFRESH_SECONDS", 3600)
+    with running_node() as master, Selaras([node.address, master.address], timeout=60) as client:
+        client._transport._usual = 0
+        node.on(SEND, {"message_id": "usual"})
+        master.on(SEND, {"message_id": "master"})
+        master.on("/role", {"master_epoch": 1})
+        assert {client.send("q", 1) for _ in range(50)} == {"usual"}
+        assert not master.requests
+        eventually(lambda: client.send("q", 1) == "master")
 
 
 def test_messages_follow_the_newest_master(cluster):
@@ -60,6 +73,7 @@ def test_running_worker_moves(node, skip_time):
     with running_node() as other, Selaras([node.address, other.address]) as client:
         for each in (node, other):
             each.on(CONSUME, late(EMPTY, 0.02))
+        skip_time(60)
         client.worker("q", print)
         for epoch, master in enumerate((node, other, node), 1):
             master.on("/role", {"master_epoch": epoch})

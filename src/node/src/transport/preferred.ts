@@ -2,8 +2,10 @@ import type { Endpoint } from "./node";
 import { now } from "../support/time";
 
 const REFRESH_MS = 10_000;
-/** A program that is done within this time would gain less than the connections cost. */
-const FIRST_REFRESH_MS = 1000;
+/** The first refresh costs a handshake at each node, which is worth the hops of so many calls. */
+const CALLS_BEFORE_REFRESH = 100;
+/** A quiet client waits for a random number of intervals instead, up to this one. */
+const MAX_FIRST_INTERVALS = 6;
 
 const SATURATED_PERCENT = 85;
 const CALM_PERCENT = 50;
@@ -19,18 +21,17 @@ const RETURN_FACTOR = 3;
 export class PreferredNode {
   private readonly spreading = new Spreading();
   private master?: number;
-  private nextRefresh: number;
+  private nextRefresh = now() + REFRESH_MS * (1 + Math.random() * (MAX_FIRST_INTERVALS - 1));
+  private calls = 0;
 
-  constructor(private readonly nodes: readonly Endpoint[]) {
-    this.nextRefresh = nodes.length > 1 ? now() + FIRST_REFRESH_MS : Infinity;
-  }
+  constructor(private readonly nodes: readonly Endpoint[]) {}
 
   get node(): Endpoint | undefined {
     return this.master === undefined || this.spreading.isOn ? undefined : this.nodes[this.master];
   }
 
   refreshIfDue(token: string | undefined): void {
-    if (now() < this.nextRefresh) return;
+    if (this.nodes.length === 1 || (++this.calls !== CALLS_BEFORE_REFRESH && now() < this.nextRefresh)) return;
     this.nextRefresh = now() + REFRESH_MS;
     void this.refresh(token);
   }

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 import random
 from collections.abc import Sequence
 from contextlib import suppress
@@ -12,8 +11,10 @@ from .._support.threads import Cancelled, Flag, now, spawn
 from .node import Node
 
 _REFRESH_SECONDS = 10
-_FIRST_REFRESH_SECONDS = 1
-"""A program that is done within this time would gain less than the connections cost."""
+_CALLS_BEFORE_REFRESH = 100
+"""The first refresh costs a handshake at each node, which is worth the hops of so many calls."""
+_MAX_FIRST_INTERVALS = 6
+"""A quiet client waits for a random number of intervals instead, up to this one."""
 _ANSWER_SECONDS = 2
 _random = random.SystemRandom()
 """Differs between processes, even if the application seeds them alike."""
@@ -29,7 +30,8 @@ class PreferredNode:
         self._nodes = nodes
         self._spreading = _Spreading()
         self._master: int | None = None
-        self._next_refresh = now() + _FIRST_REFRESH_SECONDS if len(nodes) > 1 else math.inf
+        self._next_refresh = now() + _REFRESH_SECONDS * _random.uniform(1, _MAX_FIRST_INTERVALS)
+        self._calls = 0
         self._cancel = Flag()
 
     @property
@@ -37,7 +39,8 @@ class PreferredNode:
         return None if self._spreading.is_on else self._master
 
     def refresh_if_due(self, authorization: str) -> None:
-        if now() >= self._next_refresh:
+        self._calls += 1
+        if len(self._nodes) > 1 and (now() >= self._next_refresh or self._calls == _CALLS_BEFORE_REFRESH):
             self._next_refresh = now() + _REFRESH_SECONDS
             cancel = self._cancel = Flag()
             with suppress(RuntimeError):  # the process can start no more threads
