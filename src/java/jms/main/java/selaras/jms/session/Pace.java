@@ -6,7 +6,7 @@ package selaras.jms.session;
  * only a few fetches none ahead. For one thread at a time.
  */
 final class Pace {
-  static final int MAX_AHEAD = 500;
+  static final int MAX_AHEAD = 1_000;
 
   /** The work that is fetched ahead. It covers some calls to a node. */
   private static final long HORIZON_NANOS = 25_000_000;

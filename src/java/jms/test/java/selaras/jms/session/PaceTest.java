@@ -24,7 +24,7 @@ final class PaceTest {
   void ahead_growsWithTheMessagesTaken_upToALimit() {
     assertThat(aheadAfter(8, 1_000, 10)).isZero();
     assertThat(aheadAfter(10, 1_000, 10)).isEqualTo(10);
-    assertThat(aheadAfter(1_000, 1_000, 10)).isEqualTo(500);
+    assertThat(aheadAfter(2_000, 1_000, 10)).isEqualTo(1_000);
   }
 
   @Test
@@ -60,7 +60,7 @@ final class PaceTest {
     assertThat(aheadOfListener(1, 1_000)).isZero();
     assertThat(aheadOfListener(2, 1_000)).isEqualTo(8);
     assertThat(aheadOfListener(2, 30_000_000)).isZero();
-    assertThat(aheadOfListener(100, 1_000)).isEqualTo(Pace.MAX_AHEAD);
+    assertThat(aheadOfListener(200, 1_000)).isEqualTo(Pace.MAX_AHEAD);
   }
 
   private static int aheadOfListener(int messages, long nanosEach) {
