@@ -146,6 +146,21 @@ final class SharedCallsTest {
   }
 
   @Test
+  void blockedCaller_thatIsRefusedInASharedCall_getsAResponseOfItsOwn() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      var sent = IntStream.rangeClosed(1, 10).mapToObj(ofThreads::send).toList();
+      ofThreads.sendWaiting();
+
+      answers.get(8).complete(results(2));
+      answers.get(9).complete(answer(413, new JsonObject()));
+
+      assertThat(calls).endsWith(List.of(9, 10), List.of(10));
+      assertThat(statuses(sent.subList(8, 10))).containsExactly(200, 413);
+    }
+  }
+
+  @Test
   void callsThatHavePiledUp_endWithoutSuccessors_soTheirEntriesShareAgain() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
       var ofThreads = ofThreads(frozen);

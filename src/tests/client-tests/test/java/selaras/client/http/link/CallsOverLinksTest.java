@@ -11,8 +11,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import selaras.client.Options;
+import selaras.client.Selaras;
 import selaras.client.http.Answer;
 import selaras.client.http.ApiCall;
 import selaras.client.http.CallTimeouts;
@@ -205,6 +210,28 @@ final class CallsOverLinksTest {
 
     consent.complete(Upgrade.ACCEPT);
     Eventually.holds("the link is used", () -> dialogue.get().join().isSuccess());
+  }
+
+  @Test
+  void moreSendersThanSlots_allReachASlowNode() throws IOException {
+    Set<String> arrived = ConcurrentHashMap.newKeySet();
+    node.script =
+        (connection, frame) -> {
+          if (frame instanceof Frame.Ask ask) {
+            ask.contents().forEach(it -> arrived.add(it.json()));
+          }
+        };
+    connect(node);
+    Options patient = Options.defaults().withTimeout(Duration.ofMinutes(1));
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        Selaras client = Selaras.connect(node.uri().toString(), patient)) {
+      IntStream.range(0, 300).forEach(it -> threads.submit(() -> client.send("a", it)));
+
+      Eventually.holds("all have arrived", () -> arrived.size() == 300);
+      threads.shutdownNow();
+      node.close();
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,8 @@ import selaras.link.PushedMessage;
 final class GrantsOverLinksTest {
   private static final String NOTHING_LEASED =
       "{\"type\":\"urn:selaras:problem:redis-unavailable\",\"may_have_been_applied\":false}";
+
+  private static final String BUSY = "{\"type\":\"urn:selaras:problem:queue-busy\"}";
 
   private record Grant(Connection link, int call, JsonObject json) {
     void respond(int status, String body) {
@@ -80,6 +83,7 @@ final class GrantsOverLinksTest {
   private final BlockingQueue<JsonObject> withdrawals = new LinkedBlockingQueue<>();
   private final Selaras client = Selaras.connect(node.uri().toString());
 
+  private final AtomicInteger refusedCalls = new AtomicInteger();
   private volatile boolean holdsCalls;
 
   GrantsOverLinksTest() throws IOException {
@@ -102,7 +106,9 @@ final class GrantsOverLinksTest {
       if (ask.target().contains("nack") && ask.json().contains("poll_id")) {
         withdrawals.add(JsonParser.parseString(ask.json()).getAsJsonObject());
       }
-      if (!holdsCalls) {
+      if (refusedCalls.getAndDecrement() > 0) {
+        link.send(new Frame.Reply(ask.id(), 429, "", false, BUSY));
+      } else if (!holdsCalls) {
         link.succeed(ask);
       }
     }
@@ -248,6 +254,21 @@ final class GrantsOverLinksTest {
     assertThat(next.has("limits") ? next.getAsJsonObject("limits").keySet() : Set.of())
         .doesNotContain("b");
     assertThat(next.get("wait_ms").getAsLong()).isPositive();
+  }
+
+  @Test
+  void refusedWithdrawal_isRepeated_beforeTheNextGrant() throws InterruptedException {
+    refusedCalls.set(1);
+    client.listen("a", 1, String.class, any -> {});
+    Grant first = grants.take();
+
+    first.respond(503, NOTHING_LEASED.replace("false", "true"));
+
+    grants.take();
+    assertThat(withdrawals).hasSizeGreaterThan(1);
+    assertThat(withdrawals)
+        .extracting(it -> it.get("poll_id"))
+        .containsOnly(first.json.get("poll_id"));
   }
 
   @Test
