@@ -23,7 +23,7 @@ final class QueueScripts {
 
   static final LuaScript PRODUCE = LuaScript.load("queue/produce");
   static final LuaScript ROOM = LuaScript.load("transaction/room").alsoWhenFull().expendable();
-  static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull();
+  static final LuaScript CONSUME = LuaScript.load("queue/consume").alsoWhenFull().leasing();
   static final LuaScript ACK = LuaScript.load("queue/ack").alsoWhenFull().finishing();
   static final LuaScript RESULT_BACKLOG =
       LuaScript.load("archive/backlog").alsoWhenFull().expendable();

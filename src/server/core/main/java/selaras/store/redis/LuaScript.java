@@ -28,7 +28,8 @@ public record LuaScript(
   /** How a script's calls are treated under overload. */
   enum Precedence {
     ORDINARY,
-    OWN_CAPACITY,
+    LEASING,
+    UNDOING,
     FIRST
   }
 
@@ -99,11 +100,14 @@ public record LuaScript(
     return with(Precedence.FIRST);
   }
 
-  /**
-   * Like {@link #finishing}, for a script that must not overtake the earlier call that it undoes.
-   */
+  /** Marks a script that leases messages, which must not wait behind a flood of sends. */
+  public LuaScript leasing() {
+    return with(Precedence.LEASING);
+  }
+
+  /** Like {@link #finishing}, for a script that must not overtake the lease that it undoes. */
   public LuaScript undoing() {
-    return with(Precedence.OWN_CAPACITY);
+    return with(Precedence.UNDOING);
   }
 
   private LuaScript with(Precedence other) {

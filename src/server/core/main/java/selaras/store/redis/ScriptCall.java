@@ -140,7 +140,7 @@ public record ScriptCall(
 
   /** Returns whether the call finishes work or keeps a lease, and so has its own capacity. */
   public boolean finishesWork() {
-    return script.precedence() != Precedence.ORDINARY;
+    return script.precedence() == Precedence.FIRST || script.precedence() == Precedence.UNDOING;
   }
 
   /** Returns the keys as Redis gets them. */
@@ -214,10 +214,13 @@ public record ScriptCall(
   }
 
   Flow flow() {
-    boolean goesFirst = script.precedence() == Precedence.FIRST;
     for (Named it : namedKeys) {
       if (!it.words().isEmpty() && it.words().getFirst() instanceof String key) {
-        return Flow.ofKey(key, goesFirst);
+        return switch (script.precedence()) {
+          case ORDINARY -> Flow.ofKey(key, false);
+          case LEASING, UNDOING -> Flow.ofKey(key, false).ofLeases();
+          case FIRST -> Flow.ofKey(key, true);
+        };
       }
     }
     return Flow.SHARED;

@@ -15,4 +15,9 @@ public record Flow(String hashTag, boolean finishesWork) {
     int close = open < 0 ? -1 : key.indexOf('}', open);
     return new Flow(close < 0 ? "" : key.substring(open + 1, close), finishesWork);
   }
+
+  /** Returns the flow of the leases from the same partition, which has a share of its own. */
+  public Flow ofLeases() {
+    return new Flow(hashTag + "} leases", finishesWork);
+  }
 }

@@ -128,6 +128,32 @@ class RoundTripCountsIT {
   }
 
   @Test
+  void leasesOfAdmittedPrograms_shareAScript_whichRecordsTheHeartbeatOfEach() {
+    List<ConsumerName> names =
+        Stream.of("a", "b", "c").map(it -> ConsumerName.of(Owner.NOBODY, it, false)).toList();
+    Stream.of("0", "1", "2", "3").forEach(it -> get(send(QUEUE, one(it))));
+    queues.take(QUEUE); // loads the script
+    raw.configResetStat();
+
+    var leases = CallBatch.inOneRoundTrip(() -> names.stream().map(this::leaseAdmitted).toList());
+
+    assertThat(leases).extracting(it -> get(it).getFirst().message().id()).doesNotHaveDuplicates();
+    assertThat(raw.info("commandstats")).as("with the position").contains("fcall:calls=2,");
+    for (ConsumerName name : names) {
+      assertThat(raw.keys("*sign:" + name.programMark())).hasSize(1);
+    }
+  }
+
+  private CompletableFuture<List<Delivery>> leaseAdmitted(ConsumerName name) {
+    var named = Optional.of(new Consume.Named(name, false, List.of()));
+    return queues.work.consume(
+        QUEUE,
+        new Consume(1, Optional.empty(), false, Optional.empty())
+            .by(Consume.Caller.of(Owner.NOBODY, Optional.empty(), named))
+            .dispatched(new Consume.Dispatch(0, 0, true)));
+  }
+
+  @Test
   void statisticsOfManyQueues_shareTheirTrips() {
     List<String> names = List.of("a", "b", "c", "d", "e", "f");
     for (String name : names) {

@@ -169,7 +169,8 @@ class RoundTripTest {
   @Test
   void flow_aFinishingCallOvertakesOthersButAnUndoingOneDoesNot() {
     assertThat(flowOf(ACK.finishing().alsoWhenFull())).isEqualTo(new Flow("q:0", true));
-    assertThat(flowOf(ACK.undoing())).isEqualTo(flowOf(ACK));
+    assertThat(flowOf(ACK.undoing())).isEqualTo(flowOf(ACK.leasing())).isNotEqualTo(flowOf(ACK));
+    assertThat(ACK.leasing().call().finishesWork()).isFalse();
     assertThat(ACK.undoing().call().finishesWork()).isTrue();
   }
 
