@@ -1,7 +1,6 @@
 package selaras.client.http;
 
 import selaras.client.http.routing.CallSituation.Policy;
-import selaras.client.http.wire.Request;
 
 /**
  * The kinds of calls. Each has its own {@link Slots}, so that thousands of callers of one kind
@@ -23,12 +22,13 @@ enum CallKind {
   WAIT,
   /** Sends messages to a queue or topic. */
   SEND,
-  /** A send that is too large for a link. A few of them are enough to keep a cluster busy. */
+  /** A large send. A few keep a cluster busy, and more would only delay its other callers. */
   LARGE_SEND,
   OTHER;
 
   private static final int MAX_CALLS = 100;
   private static final int MAX_LARGE_SENDS = 8;
+  private static final int MAX_SMALL_CHARS = 64 << 10;
 
   int maxInFlight() {
     return switch (this) {
@@ -56,7 +56,7 @@ enum CallKind {
     if (call.equals(ApiCall.HEALTH)) {
       return URGENT;
     }
-    if (call.route().kind == SEND && call.payload().length() > Request.MAX_LINK_CHARS) {
+    if (call.route().kind == SEND && call.payload().length() > MAX_SMALL_CHARS) {
       return LARGE_SEND;
     }
     return call.method().equals("DELETE") ? OTHER : call.route().kind;
