@@ -31,7 +31,8 @@
 --   selection       the epoch of a search (queue/search), a comma, and <sequence>:<digest>, of each match
 --   waiting_matches, unmatched_leaders
 --                   the sequences of the matches that wait in groups, and of the ready messages that they may overtake
---   consumer        the id of the consumer (queue/turns), or of its program if that is enough. Admitted programs may omit it
+--   consumer        the id of the consumer (queue/turns), or of its program if that is enough;
+--                   admitted programs may omit it
 --   turns           'single' for a single active consumer, or 'shared' for the other rule of queue/turns
 --   is_admitted     whether the node knows that queue/turns has let the program in
 --   groups          if the queue keeps groups in order: 'one' for a consumer that gets one message of a group at a
