@@ -71,6 +71,7 @@ final class Inbox implements Recipient {
   private final PrefetchGroups.Member group;
   private final Pace pace = new Pace();
   private final Deque<Fetched> fetched = new ArrayDeque<>();
+  private long fetchedChars;
 
   /** The messages of the poll that is ending. Only the loop uses this list. */
   private final List<Handover> arriving = new ArrayList<>();
@@ -233,6 +234,7 @@ final class Inbox implements Recipient {
       return null;
     }
     fetched.poll();
+    fetchedChars -= next.message().length();
     isWanted = false;
     patienceNanos = FIRST_PATIENCE_NANOS;
     pace.taken(next.message().length(), System.nanoTime());
@@ -252,7 +254,7 @@ final class Inbox implements Recipient {
   }
 
   private int ahead() {
-    return Math.min(pace.ahead(isListening), group.maxAhead());
+    return fetchedChars > Pace.MAX_CHARS ? 0 : Math.min(pace.ahead(isListening), group.maxAhead());
   }
 
   /** Returns whether the application takes messages so quickly that some are fetched ahead. */
@@ -284,6 +286,7 @@ final class Inbox implements Recipient {
     }
     List<Handover> all = fetched.stream().map(Fetched::handover).toList();
     fetched.clear();
+    fetchedChars = 0;
     pace.reset();
     hasLooked = false;
     giveBack(all);
@@ -477,7 +480,13 @@ final class Inbox implements Recipient {
     }
     hasLooked |= ended == PollState.CURRENT && !hasNotLooked;
     long now = System.nanoTime();
-    arrived.forEach(handover -> fetched.add(new Fetched(handover, now, polledAt)));
+    for (Handover handover : arrived) {
+      fetched.add(new Fetched(handover, now, polledAt));
+      fetchedChars += handover.message().length();
+    }
+    if (fetchedChars > 2 * Pace.MAX_CHARS) {
+      recallCredit(); // it was meant for smaller messages
+    }
     scheduleCheck();
   }
 

@@ -20,7 +20,7 @@ final class Pace {
   private static final int FIRST_STREAK_OF_LISTENER = 2;
 
   private static final int GROWTH_OF_LISTENER = 8;
-  private static final long MAX_CHARS = 8 << 20;
+  static final long MAX_CHARS = 8 << 20;
 
   /** The latest value has one part in so many of an average. */
   private static final int SMOOTHING = 8;

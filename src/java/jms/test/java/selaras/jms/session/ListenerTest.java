@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
@@ -48,6 +49,31 @@ final class ListenerTest extends InMemoryFixture {
     assertThat(seen).isEqualTo(numbers(0, 1_000));
     assertThat(statistics().acknowledged()).isEqualTo(1_000);
     thread.get().join();
+  }
+
+  @Test
+  void quickListener_meetsLargeMessages_stopsPrefetching_andGetsThemInOrder() throws Exception {
+    int small = 2_000;
+    int large = 400;
+    String padding = " ".repeat(200_000);
+    fill(small);
+    numbers(small, small + large).forEach(it -> client.send("orders", it + padding));
+    AtomicLong mostLeased = new AtomicLong();
+    consumer()
+        .setMessageListener(
+            listener(
+                message -> {
+                  for (int i = 0; seen.size() == small - 1 && i < 50; i++) {
+                    Pause.millis(10);
+                    mostLeased.accumulateAndGet(large - statistics().depth(), Math::max);
+                  }
+                  seen.add(text(message).strip());
+                }));
+
+    awaitSeen(small + large);
+
+    assertThat(seen).isEqualTo(numbers(0, small + large));
+    assertThat(mostLeased.get() * padding.length()).isLessThan(4 * Pace.MAX_CHARS);
   }
 
   @Test
