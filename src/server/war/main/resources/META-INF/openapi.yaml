@@ -4455,6 +4455,9 @@ components:
           title: {type: string}
           status: {type: integer}
           detail: {type: string}
+          limit: {type: integer, format: int64, description: "of a full queue or topic, as in a problem"}
+          limit_kind: {$ref: "#/components/schemas/LimitKind"}
+          limit_setting: {type: string}
     Priority: {type: integer, minimum: 0, maximum: 9, description: "omitted if it is the default, 4"}
     ExpiresAt: {type: integer, format: int64, description: "when the time to live ends, in milliseconds since 1970 by the Redis clock"}
     Selector: {type: string, maxLength: 131072, description: "a JMS selector on the properties and JMSPriority; missing or blank for all messages"}

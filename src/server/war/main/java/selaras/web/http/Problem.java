@@ -157,6 +157,14 @@ public final class Problem extends RuntimeException {
         .with("detail", getMessage());
   }
 
+  /** Adds these members to a result, as far as this problem has them. */
+  public JsonAnswer copyTo(JsonAnswer result, String... names) {
+    for (String name : names) {
+      result.with(name, members.members().get(name));
+    }
+    return result;
+  }
+
   public WholeResponse response() {
     byte[] text = members.text().getBytes(StandardCharsets.UTF_8);
     return new WholeResponse(status, headers, text);

@@ -77,8 +77,13 @@ public class Sending {
         .run(
             () -> store(body, command, store).thenApply(QueueAnswers::unlessOverShareOfQueues),
             (message, outcome) -> stored(JsonAnswer.success(), message, outcome, isTopic),
-            (message, problem) -> problem.asResult("message_id", null))
+            (message, problem) -> refused(problem))
         .thenApply(answer::withResults);
+  }
+
+  /** Names the limit, since clients combine single sends into batches. */
+  private static JsonAnswer refused(Problem why) {
+    return why.copyTo(why.asResult("message_id", null), "limit", "limit_kind", "limit_setting");
   }
 
   private CompletableFuture<List<ProduceOutcome>> store(

@@ -296,6 +296,7 @@ class QueueResourceIT {
     assertThat(results.getJsonObject(1).getString("message_id"))
         .isEqualTo(results.getJsonObject(0).getString("message_id"));
     assertThat(results.getJsonObject(3).getInt("status")).isEqualTo(429);
+    assertThat(results.getJsonObject(3).getString("limit_kind")).isEqualTo("messages");
     assertThat(post("produce", "{\"messages\":[{\"message\":4}]}").problem(429).retryAfter())
         .isPresent();
 
