@@ -44,6 +44,9 @@ final class TlsConduit implements Conduit {
   /** The bytes before the position are the start of a record. */
   private ByteBuffer incoming;
 
+  /** Ends all waits for a turn, since a trust manager may hold one while it calls a server. */
+  private final long lastTurn = System.nanoTime() + Handshake.MAX_TIME.toNanos() / 2;
+
   private TlsConduit(SocketChannel channel, SSLEngine engine) {
     this.channel = channel;
     this.engine = engine;
@@ -90,11 +93,9 @@ final class TlsConduit implements Conduit {
     }
   }
 
-  /** The wait is short, since a trust manager may hold its turn while it calls a server. */
-  private static void inTurn(Step step) throws IOException {
+  private void inTurn(Step step) throws IOException {
     try {
-      boolean hasTurn =
-          COMPUTING.tryAcquire(Handshake.MAX_TIME.toMillis() / 2, TimeUnit.MILLISECONDS);
+      boolean hasTurn = COMPUTING.tryAcquire(lastTurn - System.nanoTime(), TimeUnit.NANOSECONDS);
       try {
         step.run();
       } finally {
