@@ -1,6 +1,8 @@
 package selaras.client.http;
 
 import selaras.client.http.routing.CallSituation.Policy;
+import selaras.client.http.wire.Payload;
+import selaras.client.http.wire.Request;
 
 /**
  * The kinds of calls. Each has its own {@link Slots}, so that thousands of callers of one kind
@@ -22,18 +24,19 @@ enum CallKind {
   WAIT,
   /** Sends messages to a queue or topic. */
   SEND,
-  /** A large send. A few keep a cluster busy, and more would only delay its other callers. */
+  /** A send of a full batch. A few keep a cluster busy, and more would only delay other callers. */
+  FULL_SEND,
+  /** A send that is too large for a link. A few of them are enough to keep a cluster busy. */
   LARGE_SEND,
   OTHER;
 
   private static final int MAX_CALLS = 100;
   private static final int MAX_LARGE_SENDS = 8;
-  private static final int MAX_SMALL_CHARS = 64 << 10;
 
   int maxInFlight() {
     return switch (this) {
       case WAIT -> Integer.MAX_VALUE;
-      case LARGE_SEND -> MAX_LARGE_SENDS;
+      case FULL_SEND, LARGE_SEND -> MAX_LARGE_SENDS;
       default -> MAX_CALLS;
     };
   }
@@ -46,7 +49,7 @@ enum CallKind {
   }
 
   boolean isSend() {
-    return this == SEND || this == LARGE_SEND;
+    return this == SEND || this == FULL_SEND || this == LARGE_SEND;
   }
 
   static CallKind of(ApiCall call, CallTimeouts timeouts) {
@@ -56,9 +59,14 @@ enum CallKind {
     if (call.equals(ApiCall.HEALTH)) {
       return URGENT;
     }
-    if (call.route().kind == SEND && call.payload().length() > MAX_SMALL_CHARS) {
+    CallKind kind = call.method().equals("DELETE") ? OTHER : call.route().kind;
+    return kind == SEND ? ofSend(call.payload()) : kind;
+  }
+
+  private static CallKind ofSend(Payload payload) {
+    if (payload.length() > Request.MAX_LINK_CHARS) {
       return LARGE_SEND;
     }
-    return call.method().equals("DELETE") ? OTHER : call.route().kind;
+    return payload.messages().size() >= SharedCalls.LARGEST ? FULL_SEND : SEND;
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * @param <T> the type of the entries
  */
 public final class SharedCalls<T> {
-  private static final int LARGEST = 100;
+  static final int LARGEST = 100;
 
   /** How long an entry waits for the call in flight, whose node may be silent. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
@@ -260,12 +260,18 @@ public final class SharedCalls<T> {
   }
 
   private CompletableFuture<Answer> call(List<Entry<T>> batch) {
-    return Batches.send(
-        batch.size(),
-        () -> {
-          batch.sort(order);
-          return call.apply(batch.stream().map(Entry::content).toList());
-        });
+    CompletableFuture<Answer> sent =
+        Batches.send(
+            batch.size(),
+            () -> {
+              batch.sort(order);
+              return call.apply(batch.stream().map(Entry::content).toList());
+            });
+    if (awaitsCallers) { // a call that nobody waits for must not be retried behind later ones
+      var answers = batch.stream().map(Entry::answer).toArray(CompletableFuture<?>[]::new);
+      CompletableFuture.allOf(answers).whenComplete((any, failure) -> sent.cancel(true));
+    }
+    return sent;
   }
 
   private static boolean isLastingRefusal(Answer answer) {
@@ -278,18 +284,23 @@ public final class SharedCalls<T> {
   }
 
   private void answered(List<Entry<T>> batch, Answer answer, Throwable failure) {
-    if (batch.size() > 1 && failure == null && answer.refusesBatch()) {
-      batch.forEach(this::sendAlone);
-      return;
-    }
     for (int i = 0; i < batch.size(); i++) {
+      Entry<T> entry = batch.get(i);
       if (failure != null) {
-        batch.get(i).answer().completeExceptionally(failure);
-      } else if (awaitsCallers && batch.size() > 1 && isLastingRefusal(answer.part(i))) {
-        sendAlone(batch.get(i)); // only a call of its own gets all the details
-      } else {
-        batch.get(i).answer().complete(answer.part(i));
+        entry.answer().completeExceptionally(failure);
+      } else if (batch.size() == 1 || !needsOwnCall(answer, i)) {
+        entry.answer().complete(answer.part(i));
+      } else if (awaitsCallers && !answer.isSuccess() && answer.isToRepetition()) {
+        // an earlier attempt may have stored it, and a new call has a new request id
+        entry.answer().completeExceptionally(new NoAnswerException(answer.description(), true));
+      } else if (!entry.answer().isDone()) {
+        sendAlone(entry);
       }
     }
+  }
+
+  /** Only a call of its own tells whether an entry is at fault, and gets all the details. */
+  private boolean needsOwnCall(Answer answer, int entry) {
+    return answer.refusesBatch() || (awaitsCallers && isLastingRefusal(answer.part(entry)));
   }
 }

@@ -48,11 +48,15 @@ public final class MessageSender {
 
   private CompletableFuture<Answer> send(Target to, Payload.Message entry) {
     if (entry.length() > MAX_SHARED_CHARS) {
-      return Batches.send(1, () -> send(to, List.of(entry), Optional.empty()))
-          .thenApply(answer -> answer.part(0));
+      var sent = Batches.send(1, () -> send(to, List.of(entry), Optional.empty()));
+      CompletableFuture<Answer> own = sent.thenApply(answer -> answer.part(0));
+      own.whenComplete((answer, failure) -> sent.cancel(true));
+      return own;
     }
     if (shared.size() > MAX_DESTINATIONS) {
+      List<SharedCalls<Payload.Message>> forgotten = List.copyOf(shared.values());
       shared.clear();
+      forgotten.forEach(SharedCalls::sendWaiting); // a flush would not find them
     }
     return shared.computeIfAbsent(to, this::callsTo).send(entry);
   }

@@ -161,6 +161,35 @@ final class SharedCallsTest {
   }
 
   @Test
+  void sharedCall_isCancelled_onceAllItsCallersHaveGivenUp() {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      var sent = IntStream.rangeClosed(1, 10).mapToObj(ofThreads::send).toList();
+      ofThreads.sendWaiting();
+
+      sent.get(8).cancel(true);
+      assertThat(answers.get(8)).isNotDone();
+      sent.get(9).cancel(true);
+      assertThat(answers.get(8)).isCancelled();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 403})
+  void refusedRetryOfASharedCall_hasAnUnknownOutcome_andIsNotSentAgain(int status) {
+    try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
+      var ofThreads = ofThreads(frozen);
+      var sent = IntStream.rangeClosed(1, 10).mapToObj(ofThreads::send).toList();
+      ofThreads.sendWaiting();
+
+      answers.get(8).complete(new Answer(status, new JsonObject(), Duration.ZERO, 0, 1));
+
+      sent.subList(8, 10).forEach(SharedCallsTest::assertFails);
+      assertThat(calls).endsWith(List.of(9, 10));
+    }
+  }
+
+  @Test
   void callsThatHavePiledUp_endWithoutSuccessors_soTheirEntriesShareAgain() {
     try (var frozen = new DelayedTasks(Optional.of(task -> {}))) {
       var ofThreads = ofThreads(frozen);
