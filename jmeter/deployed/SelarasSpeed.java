@@ -1,3 +1,4 @@
+import jakarta.jms.JMSContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class SelarasSpeed {
       worker.work(JOBS, JOB_HANDLERS, String.class, (text, job) -> text.length());
       JmsSpeed.serve(
           factory,
+          JMSContext.AUTO_ACKNOWLEDGE,
           Map.of(
               "lock", (name, thread) -> locks.lock(name, MAX_WAIT).close(),
               "miss", (name, thread) -> client.values().get(name, String.class),

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# The sides of deployed.sh: selaras (ARCHIVE), baseline (BASELINE), rabbitmq and etcd. Each is a cluster and a program.
+# The sides of deployed.sh: selaras (ARCHIVE), baseline (BASELINE), rabbitmq, artemis and etcd. Each is a cluster and a
+# program.
 BUILDS=selaras${BASELINE:+ baseline}
 
 is_build() { [[ $1 == selaras || $1 == baseline ]]; }
@@ -12,12 +13,18 @@ baseline_redis_servers() { echo "$NODES"; }
 redis_call() { of_build "$1" installed_redis "$@"; }
 
 name_of() { # SIDE
-  case $1 in selaras) echo Selaras ;; rabbitmq) echo RabbitMQ ;; *) echo "$1" ;; esac
+  case $1 in selaras) echo Selaras ;; rabbitmq) echo RabbitMQ ;; artemis) echo Artemis ;; *) echo "$1" ;; esac
 }
 
-peer_of() { # LOAD: the system that it is compared with, if any
+peer_of() { # LOAD: the systems that it is compared with, if any
   [ "$PEERS" = yes ] || return 0
-  case $1 in job-* | miss-* | pool | timing) ;; lock-*) echo etcd ;; idle) echo rabbitmq etcd ;; *) echo rabbitmq ;; esac
+  case $1 in
+    job-* | miss-* | pool | timing) ;;
+    lock-*) echo etcd ;;
+    idle) echo "${BROKERS/artemis/} etcd" ;;
+    fleet | slow) echo "${BROKERS/artemis/}" ;;
+    *) echo "$BROKERS" ;;
+  esac
 }
 
 sides_of() { echo "$BUILDS $(peer_of "$1")"; } # LOAD
@@ -36,6 +43,7 @@ takes_part() { # SIDE
 leading_machine() { # SIDE LOAD: where the Raft leader is, or the Redis master
   case $1:$2 in
     rabbitmq:*) echo 1 ;; # RabbitSpeed declares the queues there
+    artemis:*) echo 1 ;;
     etcd:*) leader etcd ;;
     *:lock-*) of_build "$1" installed_leader "$1" ;;
     *) of_build "$1" installed_master "$1" ;;
@@ -64,6 +72,7 @@ clusters_up() {
   ETCD_TLS=$HOME_DIR/peer
   issue_certificate "$HOME_DIR/peer"
   if takes_part rabbitmq; then RABBIT_TLS=$HOME_DIR/peer rabbitmq_up; fi
+  if takes_part artemis; then ARTEMIS_TLS=$HOME_DIR/peer artemis_up; fi
   if takes_part etcd; then etcd_up; fi
 }
 
@@ -88,6 +97,7 @@ programs_up() {
   if takes_part rabbitmq; then
     start_client rabbitmq "$RABBIT_JARS" rabbitmq/RabbitSpeed.java "$(addresses rabbitmq send-1 rabbitmq_address)"
   fi
+  if takes_part artemis; then start_client artemis "$ARTEMIS_JARS" artemis/ArtemisSpeed.java "$(artemis_url 1)"; fi
   if takes_part etcd; then
     start_client etcd "$JETCD_JARS" etcd/EtcdSpeed.java "$(addresses etcd lock-1 etcd_url)" "$ETCD_TLS.ca"
   fi

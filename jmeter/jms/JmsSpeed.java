@@ -16,24 +16,26 @@ import java.util.function.Consumer;
  */
 final class JmsSpeed implements MessageLoads.Broker {
   private final ConnectionFactory factory;
+  private final int ackMode;
   private final List<JMSContext> contexts = new ArrayList<>();
 
-  private JmsSpeed(ConnectionFactory factory) {
+  private JmsSpeed(ConnectionFactory factory, int ackMode) {
     this.factory = factory;
+    this.ackMode = ackMode;
   }
 
-  static void serve(ConnectionFactory factory, Map<String, CallLoads.Call> calls) throws Exception {
+  static void serve(ConnectionFactory factory, int ackMode, Map<String, CallLoads.Call> calls)
+      throws Exception {
     // with a connection that stays open, the provider keeps its threads and its server
     JMSContext lasting = factory.createContext();
     try (lasting) {
-      CallLoads.serve(calls, MessageLoads.on(new JmsSpeed(factory)));
+      CallLoads.serve(calls, MessageLoads.on(new JmsSpeed(factory, ackMode)));
     }
   }
 
   @Override
   public MessageLoads.Step sender(String text, int atOnce) {
-    JMSContext context =
-        open(atOnce > 1 ? JMSContext.SESSION_TRANSACTED : JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(atOnce > 1 ? JMSContext.SESSION_TRANSACTED : ackMode);
     Destination queue = context.createQueue("speed");
     return () -> {
       for (int i = 0; i < atOnce; i++) {
@@ -47,7 +49,7 @@ final class JmsSpeed implements MessageLoads.Broker {
 
   @Override
   public MessageLoads.Step listener(Consumer<String> onText) {
-    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(ackMode);
     context.setAutoStart(false);
     context.createConsumer(context.createQueue("speed")).setMessageListener(reading(onText));
     return context::start;
@@ -55,20 +57,20 @@ final class JmsSpeed implements MessageLoads.Broker {
 
   @Override
   public MessageLoads.TextSender textSender(String queue) {
-    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(ackMode);
     Destination destination = context.createQueue(queue);
     return text -> context.createProducer().send(destination, text);
   }
 
   @Override
   public void handle(String queue, boolean isSlow, Consumer<String> handler) {
-    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(ackMode);
     context.createConsumer(context.createQueue(queue)).setMessageListener(reading(handler));
   }
 
   @Override
   public void subscribe(String name, Consumer<String> onText) {
-    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(ackMode);
     context
         .createSharedDurableConsumer(context.createTopic("news"), name)
         .setMessageListener(reading(onText));
@@ -76,17 +78,17 @@ final class JmsSpeed implements MessageLoads.Broker {
 
   @Override
   public MessageLoads.Step publisher() {
-    JMSContext context = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext context = open(ackMode);
     Destination topic = context.createTopic("news");
     return () -> context.createProducer().send(topic, MessageLoads.TEXT);
   }
 
   @Override
   public MessageLoads.Step caller() {
-    JMSContext server = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext server = open(ackMode);
     Destination requests = server.createQueue("requests");
     server.createConsumer(requests).setMessageListener(request -> reply(server, request));
-    JMSContext caller = open(JMSContext.AUTO_ACKNOWLEDGE);
+    JMSContext caller = open(ackMode);
     Destination replyTo = caller.createTemporaryQueue();
     JMSConsumer replies = caller.createConsumer(replyTo);
     return () -> {
