@@ -19,6 +19,7 @@ import selaras.queue.ProduceOutcome;
 import selaras.web.http.Body;
 import selaras.web.http.Call;
 import selaras.web.http.JsonAnswer;
+import selaras.web.http.Problem;
 import selaras.web.http.Reads;
 
 /** Serves a request that sends one message or several, to a queue or a topic. Thread-safe. */
