@@ -9,10 +9,10 @@ function reuse.was_thrown_away(job)
   return WAS_THROWN_AWAY[job.reason] and job.message ~= 'join'
 end
 
--- job   may be an archived one
+-- job   may be an archived one, or a duplicate that this script has yet to store, which has no time of its end
 -- args  owner and link as in job/submit
 function reuse.is_allowed(p, job, args)
-  if job.state == 'open' or args.link and records.has_notice(p, args.link, job.id) then
+  if job.state == 'open' or not job.ended or args.link and records.has_notice(p, args.link, job.id) then
     return false
   end
   return reuse.was_thrown_away(job) and job.owner == (args.owner or '')

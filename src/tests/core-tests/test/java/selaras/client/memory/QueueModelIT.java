@@ -51,10 +51,11 @@ final class QueueModelIT {
 
   /**
    * 79 starts a job that was handed back, and 114 sets a key rate again. In 631 and 851, a
-   * cancelled part frees the space for its join's message.
+   * cancelled part frees the space for its join's message. In the last, a batch repeats the ID of a
+   * unique job that has just joined another.
    */
   @ParameterizedTest
-  @ValueSource(longs = {79, 114, 631, 851})
+  @ValueSource(longs = {79, 114, 631, 851, 817_112_813})
   @Tag("faults")
   void seedThatOnceFailed_redisBehavesAsTheModel(long seed) throws Exception {
     assertThat(failures(List.of(seed), false, true, List.of())).isEmpty();
