@@ -125,6 +125,8 @@ final class DashboardIT {
     post(api, node, "/queue/produce/" + queue, "{'message':1}");
     api.get(node, "/queue/consume/" + queue + "?ack=auto");
     post(api, node, "/queue/produce/seen-growing", "{'message':1}");
+    post(api, node, "/queue/produce/seen-expiring", "{'message':1,'ttl_ms':1}");
+    post(api, node, "/topic/publish/seen-unrouted", "{'messages':[{'message':1}]}");
     post(api, node, "/cache", "{'key':'seen-%d','value':1}", node % 3);
     for (int key = 0; key < 3; key++) {
       api.get(node, "/cache/seen-" + key);
