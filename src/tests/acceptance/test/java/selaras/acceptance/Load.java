@@ -66,20 +66,16 @@ final class Load implements AutoCloseable {
   /** Waits until every client has completed this many more steps. */
   void awaitSteps(long more) {
     List<Long> before = steps.stream().map(AtomicLong::get).toList();
-    Eventually.holds(
-        "each client did " + more + " more steps",
-        PROGRESS,
-        () -> failure.get() != null || allPast(before, more));
-    check();
-  }
-
-  private boolean allPast(List<Long> before, long more) {
     for (int i = 0; i < before.size(); i++) {
-      if (steps.get(i).get() < before.get(i) + more) {
-        return false;
-      }
+      String name = threads.get(i).getName();
+      AtomicLong done = steps.get(i);
+      Eventually.reaches(
+          () -> name + " did another step",
+          PROGRESS,
+          before.get(i) + more,
+          () -> failure.get() == null ? done.get() : Long.MAX_VALUE);
     }
-    return true;
+    check();
   }
 
   void check() {

@@ -3,6 +3,7 @@ package selaras.testing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Polls until a condition holds or a timeout has passed. */
@@ -27,6 +28,18 @@ public final class Eventually {
    */
   public static void holds(Supplier<String> what, Duration timeout, BooleanSupplier condition) {
     found(what, timeout, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+  }
+
+  /**
+   * Waits until a count has reached the goal. The timeout applies to each increase, so it detects a
+   * stall, and does not depend on how fast the machine does all the work.
+   */
+  public static void reaches(
+      Supplier<String> what, Duration timeout, long goal, LongSupplier count) {
+    for (long now = count.getAsLong(); now < goal; now = count.getAsLong()) {
+      long before = now;
+      holds(what, timeout, () -> count.getAsLong() > before);
+    }
   }
 
   /** Waits until there is a value; an exception counts as "not yet". */

@@ -27,7 +27,7 @@ final class ListenerTest extends InMemoryFixture {
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
   private void awaitSeen(int count) {
-    Eventually.holds(() -> "seen: " + seen, WAIT, () -> seen.size() >= count);
+    Eventually.reaches(() -> "seen: " + seen, WAIT, count, seen::size);
   }
 
   @Test
