@@ -8,6 +8,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import selaras.container.bank.Accounts;
 import selaras.localnode.WithSelaras;
 
@@ -16,6 +17,10 @@ import selaras.localnode.WithSelaras;
  * cases are in its superclasses, so that they share one server.
  */
 @Tag("smoke")
+@DisabledIfSystemProperty(
+    named = "selaras.rounds",
+    matches = ".*",
+    disabledReason = "it needs a fresh node, so repeat it without ROUNDS")
 @ArquillianTest
 @WithSelaras
 class ApplicationInContainerIT extends MessagingCases {
