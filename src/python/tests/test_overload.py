@@ -1,7 +1,8 @@
 import math
 import threading
 
-from conftest import NACK, SEND, delivery, late, problem, running_node, stored
+import pytest
+from conftest import EXTEND, NACK, SEND, delivery, eventually, late, problem, running_node, stored
 
 from selaras import Selaras
 from selaras._support.threads import Flag, now
@@ -44,4 +45,23 @@ def test_without_budget_a_slow_call_stays_at_a_busy_node_and_leaves_a_silent_one
         assert client.send("q", 1) == "busy"
         transport._nodes[0].is_serving = lambda path: False
         assert client.send("q", 1) == "other"
+    end.set()
+
+
+@pytest.mark.parametrize("path", [EXTEND, "/lock/renew"])
+def test_slow_renewal_succeeds_after_it_has_moved_on_to_another_node(node, monkeypatch, path):
+    end = threading.Event()
+    monkeypatch.setattr("selaras._transport.transport._ATTEMPT_SECONDS", 0.5)
+
+    def silent():
+        return end.wait(60) and {}
+
+    with running_node() as other, Selaras([node.address, other.address], timeout=10) as client:
+        transport = client._transport
+        transport._usual, transport._preferred._next_refresh, transport._preferred._calls = 0, math.inf, math.inf
+        transport._nodes[0].link("", now() + 20, Flag())
+        other.on(path, silent)
+        node.on(path, lambda: eventually(lambda: other.bodies(path)) or {"by": "the first attempt"}, silent)
+        assert transport.send(Call("POST", path, {}, needs_id=False)) == {"by": "the first attempt"}
+        assert not transport._nodes[0].link("", now() + 20, Flag())._calls
     end.set()

@@ -12,6 +12,8 @@ export interface Request {
   /** Whether no call waits for it, so that it must not keep the process alive. */
   readonly isBackground?: boolean;
   readonly onWritten?: () => void;
+  /** Takes over the request on a link, and returns what the attempt waits for instead. */
+  readonly keep?: (exchange: Exchange) => Exchange;
 }
 
 /** A request that is on its way. */

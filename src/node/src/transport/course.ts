@@ -24,7 +24,7 @@ export interface Plan {
 
 /**
  * The way of one call over the nodes, as the rule for the next step directs it. The call has one attempt at a time, so
- * a slow one is cancelled when another begins.
+ * a slow one is given up when another begins.
  */
 export class Course implements Patience {
   private readonly order: readonly Endpoint[];

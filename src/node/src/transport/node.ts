@@ -126,7 +126,8 @@ export class Node {
       if (request.isBackground) timer.unref();
     };
     const start = () => limitTo(patience.first(true), link ? "link" : "http");
-    const exchange = link ? link.exchange(request) : this.connections.exchange(request, start);
+    const sent = link ? link.exchange(request) : this.connections.exchange(request, start);
+    const exchange = link && request.keep ? request.keep(sent) : sent;
     if (link) start();
     else if (!limit) limitTo(patience.first(false), "unsent");
     const watch = async () => (await this.isAlive()) || fail(SILENT);

@@ -1,9 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { NoResponse, TIMED_OUT } from "../network/connection";
+import type { Request } from "../network/exchange";
+import { LateReplies } from "../network/late-replies";
 import { ATTEMPT_MS, Course } from "./course";
 import { describe, errorOf, type Problem, type SelarasError, UnavailableError } from "../errors";
 import { stringify } from "../support/json";
-import type { Endpoint, Response } from "./node";
+import { type Endpoint, type Response, responseOf } from "./node";
 import { Pending } from "../support/pending";
 import { Router } from "./router";
 import { type Event, meaningOf, type Policy } from "./step";
@@ -20,6 +22,7 @@ const UNSHARED_PATHS_MAX = 1000;
 const MASTER_PATHS = /^\/(queue|topic|job|join)\//;
 /** Renewals must not be late, and each node has its own copy of the cache. */
 const FREE_PATHS = /^\/(queue\/extend\/|lock\/renew|cache)/;
+const RENEWAL_PATHS = /^\/(queue\/(extend|heartbeat)\/|lock\/renew)/;
 
 export interface Call {
   readonly method: string;
@@ -130,7 +133,8 @@ export class Transport {
   private async sendInTurn<T>(call: Call): Promise<T> {
     // The body is converted at once, since the caller may change it while the call waits in line.
     const body = typeof call.body === "object" ? stringify(call.body) : call.body;
-    const repeat = (series?: Series) => this.repeat(call, body, series) as Promise<T>;
+    const repeat = (series?: Series) =>
+      (RENEWAL_PATHS.test(call.path) ? this.renew(call, body, series) : this.repeat(call, body, series)) as Promise<T>;
     const begin = () => (call.series || call.isRepeatable ? repeat(call.series) : this.withSeries(repeat));
     if (call.isUrgent) return begin();
     const began = now();
@@ -150,7 +154,17 @@ export class Transport {
     }
   }
 
-  private async repeat(call: Call, body: string | undefined, series?: Series): Promise<unknown> {
+  private renew(call: Call, body: string | undefined, series?: Series): Promise<unknown> {
+    const late = new LateReplies<unknown>((response) => responseOf(response).body);
+    return late.run((signal) => this.repeat({ ...call, signal }, body, series, (it) => late.keep(it)), call.signal);
+  }
+
+  private async repeat(
+    call: Call,
+    body: string | undefined,
+    series?: Series,
+    keep?: Request["keep"],
+  ): Promise<unknown> {
     const timeoutMs = call.timeoutMs ?? this.timeoutMs;
     let end = now() + Math.max(timeoutMs, (call.waitMs ?? 0) + Math.min(timeoutMs, AFTER_WAIT_MS));
     const { router } = this;
@@ -188,7 +202,7 @@ export class Transport {
           hasToken = true;
           // Spreading objects is slow in Node.js 20, so the paths of frequent calls avoid it.
           const { method, path, body } = request;
-          const asked = node.ask({ method, path, body, token, waitMs, isUrgent, onWritten }, course, signal);
+          const asked = node.ask({ method, path, body, token, waitMs, isUrgent, onWritten, keep }, course, signal);
           if (isForMaster) router.preferred.refreshIfDue(token);
           return asked;
         })

@@ -14,6 +14,7 @@ from functools import partial
 
 from .._network.address import Address
 from .._network.connections import AwaitReply, Connections, Turns
+from .._network.late_replies import LateReplies
 from .._network.link import DECLINED, Link
 from .._network.link_opener import LinkOpener
 from .._network.responses import NoResponse, Reply, Request, Response
@@ -186,10 +187,13 @@ def _arrives(has_arrived: Callable[[float], bool], end: float) -> bool:
 def _ask_link(link: Link, request: Request, await_reply: AwaitReply, cancel: Flag) -> Reply:
     outcomes: list[Reply | NoResponse] = []
     ended = threading.Event()
+    late = cancel if isinstance(cancel, LateReplies) else None
 
     def end(outcome: Reply | NoResponse) -> None:
         outcomes.append(outcome)
         ended.set()
+        if late:
+            late.offer(outcome)
 
     call_id = link.start(request, end)
     try:
@@ -198,7 +202,10 @@ def _ask_link(link: Link, request: Request, await_reply: AwaitReply, cancel: Fla
     except TimeoutError as failure:
         raise NoResponse(failure, was_sent=True) from None
     finally:
-        link.cancel(call_id)
+        if late:
+            late.at_end(partial(link.cancel, call_id))
+        else:
+            link.cancel(call_id)
     if not outcomes:
         raise Cancelled
     if isinstance(outcome := outcomes.pop(), NoResponse):

@@ -17,7 +17,7 @@ _PATIENCE_FACTOR_MAX = 10
 
 
 class Route:
-    """Applies the routing rule. A thread waits for one attempt at a time, so a slow one is cancelled for the next."""
+    """Applies the routing rule. A thread waits for one attempt at a time, so a slow one is given up for the next."""
 
     def __init__(
         self, nodes: Sequence[Node], budget: RepeatBudget, policy: Policy, patience: float, end: float

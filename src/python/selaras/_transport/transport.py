@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._errors import SelarasError, UnavailableError, describe, error_of
+from .._network.late_replies import LateReplies
 from .._network.link import Link
 from .._network.responses import NoResponse, Request, Response
 from .._support.pending import Pending
@@ -31,7 +32,7 @@ _UNSHARED_PATHS_MAX = 1000
 _REPEAT_MAX_SECONDS = 240
 """The cluster remembers a request id for five minutes. A later repetition could take effect a second time."""
 _MASTER_PATHS = ("/queue/", "/topic/", "/job/", "/join/")
-_FREE_PATHS = ("/lock/renew", "/queue/extend/", "/queue/heartbeat/")
+_RENEWAL_PATHS = ("/lock/renew", "/queue/extend/", "/queue/heartbeat/")
 
 
 class Series:
@@ -76,7 +77,7 @@ class Call:
         if self.once or self.wait:
             return "once" if self.once else "patient"
         is_cache_read = self.method == "GET" and self.path.startswith("/cache/")
-        return "free" if is_cache_read or self.path.startswith(_FREE_PATHS) else "budgeted"
+        return "free" if is_cache_read or self.path.startswith(_RENEWAL_PATHS) else "budgeted"
 
     def encode(self, request_id: str | None) -> tuple[str, bytes | None]:
         data = to_json(self.body) if isinstance(self.body, dict) else self.body
@@ -208,10 +209,15 @@ class Transport:
         # A call with its own flag is part of something larger, whose owner decides when it ends.
         with nullcontext() if call.wait or cancel else self.pending.track():
             cancel = cancel or task_cancel.get() or Flag()
-            if series or not call.needs_id:
-                return self._repeat(call, timeout, cancel, series)
-            with self.series() as lent:
-                return self._repeat(call, timeout, cancel, lent)
+            if call.path.startswith(_RENEWAL_PATHS):
+                return LateReplies().run(lambda flag: self._send_in_series(call, timeout, flag, series), cancel)
+            return self._send_in_series(call, timeout, cancel, series)
+
+    def _send_in_series(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
+        if series or not call.needs_id:
+            return self._repeat(call, timeout, cancel, series)
+        with self.series() as lent:
+            return self._repeat(call, timeout, cancel, lent)
 
     def _repeat(self, call: Call, timeout: float, cancel: Flag, series: Series | None) -> dict[str, Any]:
         end = now() + max(timeout, call.wait + min(timeout, _AFTER_WAIT_SECONDS))
