@@ -7,7 +7,12 @@ import selaras.testing.Credentials;
 /** An application with one worker, whose handler follows the protocol of {@link RemoteHandlers}. */
 interface WorkerUnderTest extends AutoCloseable {
   int HANDLERS = 4;
-  Duration LEASE = Duration.ofSeconds(6);
+
+  /**
+   * A client keeps a lease while responses take less than half of it. On two cores, they take over
+   * two seconds while all the workers start.
+   */
+  Duration LEASE = Duration.ofSeconds(12);
 
   /** How long a shutdown waits for handlers before it interrupts them. */
   Duration GRACE = Duration.ofSeconds(4);
