@@ -70,6 +70,9 @@ function response(status, headers, body)
     return
   end
   answered = answered + 1
+  if status ~= 200 and failed == 0 then
+    io.stderr:write(("the first failure: %d %s\n"):format(status, body))
+  end
   failed = failed + (status == 200 and 0 or 1)
   if answered == count then
     os.exit(failed == 0 and 0 or 1)
