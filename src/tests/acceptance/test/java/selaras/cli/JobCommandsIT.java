@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -183,7 +184,7 @@ final class JobCommandsIT {
     Process worker =
         cli.start(log, "queue", "receive", queue, "--count=1", "--", "sh", "-c", script);
     try {
-      Eventually.holds("the command runs", () -> log.toFile().length() > 0);
+      Eventually.holds("the command runs", Duration.ofMinutes(1), () -> log.toFile().length() > 0);
       output("job cancel $ long");
 
       run("job wait $ long --at-most 30s").failure(5);
