@@ -283,6 +283,9 @@ abstract class SyncWindowCases {
   @Test
   void scheduledRewrite_beginsBeforeTheFirstWindow() {
     RedisStore node = world.node(MASTER);
+    Eventually.holds(
+        "the snapshot for the replicas has ended",
+        () -> master.info("persistence").contains("rdb_bgsave_in_progress:0"));
     long before = rewrites();
     master.configSet("rdb-key-save-delay", "300000");
     channel(master).send(List.of(List.of("BGSAVE"), List.of("BGREWRITEAOF")));
