@@ -156,7 +156,8 @@ class IdleQueuesIT {
   @Test
   void waitingConsumer_isSparedItsPolls_butGetsAMessageWithoutANotification() {
     useQueuesOnce(HOUR);
-    try (var node = new WaitingNode(queues, INTERVAL, 1, UnaryOperator.identity())) {
+    // the default interval: a probe that takes longer than the interval is followed by a poll
+    try (var node = new WaitingNode(queues, Duration.ofSeconds(1), 1, UnaryOperator.identity())) {
       var outcome = node.await("plain");
       // a consume call counts as work, and a probe does not
       Eventually.holds(
@@ -164,7 +165,7 @@ class IdleQueuesIT {
           () -> {
             long calls = queues.store.scripts().workCount();
             long position = position();
-            long last = redis.calls("fcall") + 10;
+            long last = redis.calls("fcall") + 2;
             Eventually.holds("it keeps probing", () -> redis.calls("fcall") > last);
             return queues.store.scripts().workCount() == calls && position() == position;
           });
