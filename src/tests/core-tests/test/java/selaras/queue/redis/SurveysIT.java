@@ -96,8 +96,9 @@ class SurveysIT {
       IntStream.range(0, 100).forEach(viewer -> shared.latest(HOUR).join());
     }
 
-    assertThat(ofOne).isBetween(10L, 25L);
-    assertThat(trips() - before).as("one survey in ten seconds").isEqualTo(3 * ofOne);
+    // a survey whose polls take over half a second makes one more trip, to record a confirmation
+    assertThat(ofOne).isBetween(25L, 26L);
+    assertThat(trips() - before).as("one survey in ten seconds").isBetween(3 * 25L, 3 * 26L);
   }
 
   @Test
