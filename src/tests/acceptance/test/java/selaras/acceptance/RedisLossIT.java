@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.acceptance.Calls.fresh;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import selaras.testing.Eventually;
@@ -27,19 +28,13 @@ class RedisLossIT {
     for (int node : TestCluster.NODES) {
       String id = calls.lock(node, name, "client").ok().string("lock_id");
       calls.unlock(node, id).ok();
-      Eventually.holds(
-          "node " + node + " no longer waits for another master",
-          () -> {
-            Answer refusal = calls.produce(node, name, "lost").problem(503);
-            return refusal.took().compareTo(MAX_RESPONSE_TIME) < 0;
-          });
-      refused(calls.produce(node, name, "lost"));
-      refused(calls.consume(node, name));
-      refused(calls.put(node, name, "lost"));
-      refused(calls.read(node, fresh("absent")));
+      refused(() -> calls.produce(node, name, "lost"));
+      refused(() -> calls.consume(node, name));
+      refused(() -> calls.put(node, name, "lost"));
+      refused(() -> calls.read(node, fresh("absent")));
       String stream = "/queue/subscribe/" + fresh("none");
-      refused(cluster.api().get(node, stream));
-      refused(cluster.api().get(node, stream + "?visibility_ms=1000"));
+      refused(() -> cluster.api().get(node, stream));
+      refused(() -> cluster.api().get(node, stream + "?visibility_ms=1000"));
       assertThat(cluster.api().get(node, "/health/ready").status()).isEqualTo(503);
       assertThat(cluster.api().get(node, "/health/locks").status()).isEqualTo(200);
     }
@@ -56,9 +51,14 @@ class RedisLossIT {
     calls.put(1, name, "new").ok();
   }
 
-  private static void refused(Answer answer) {
-    answer.problem(503);
-    assertThat(answer.retryAfter()).isPresent();
-    assertThat(answer.took()).isLessThan(MAX_RESPONSE_TIME);
+  /** Calls wait briefly when the master fails, and again if an election begins after that. */
+  private static void refused(Supplier<Answer> call) {
+    Eventually.holds(
+        "the call is refused without a wait for another master",
+        () -> {
+          Answer answer = call.get().problem(503);
+          assertThat(answer.retryAfter()).isPresent();
+          return answer.took().compareTo(MAX_RESPONSE_TIME) < 0;
+        });
   }
 }
