@@ -3,18 +3,27 @@ package selaras.consensus.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static selaras.consensus.ratis.RaftServers.BOUND;
 import static selaras.consensus.ratis.RaftServers.SNAPSHOT_ENTRIES;
+import static selaras.consensus.ratis.workaround.Fakes.fake;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import selaras.consensus.ratis.workaround.RetryingLogAppender;
 import selaras.testing.Eventually;
 import selaras.testing.Pause;
 
@@ -81,5 +90,52 @@ final class SnapshotInstallationIT {
     long before = threads.getTotalThreadAllocatedBytes();
     Pause.millis(3_000);
     assertThat(threads.getTotalThreadAllocatedBytes() - before).isLessThan(STATE_BYTES);
+  }
+
+  /**
+   * Ratis looks for the need of a snapshot before it asks for a request. The first reply of a new
+   * node can arrive in between.
+   */
+  @Test
+  void aFollowerThatHasJustAskedForPurgedEntries_getsAHeartbeat() throws Exception {
+    startWithOneBehind();
+    int leading = servers.leader();
+    Eventually.holds("its log is purged", BOUND, () -> servers.firstLogIndex(leading) > 2);
+    LeaderState leader =
+        fake(
+            LeaderState.class,
+            (self, method, arguments) -> {
+              if (method.getName().equals("isFollowerBootstrapping")) {
+                return true;
+              }
+              assertThat((List<?>) arguments[1]).as("the entries of the request").isEmpty();
+              return AppendEntriesRequestProto.getDefaultInstance();
+            });
+    var appender =
+        new RetryingLogAppender(
+            servers.consensus(leading).local.division,
+            leader,
+            emptyFollowerThatReplies(),
+            new AtomicLong(),
+            () -> {});
+
+    for (int call = 0; call < 10; call++) { // one of them may be a regular heartbeat
+      assertThat(appender.newAppendEntriesRequest(call, false)).isNotNull();
+    }
+  }
+
+  private static FollowerInfo emptyFollowerThatReplies() {
+    return fake(
+        FollowerInfo.class,
+        (self, method, arguments) ->
+            switch (method.getName()) {
+              case "getName" -> "node-4";
+              case "getId" -> RaftPeerId.valueOf("node-4");
+              case "getNextIndex", "getSnapshotIndex" -> 0L;
+              case "getMatchIndex", "getCommitIndex" -> -1L;
+              case "hasAttemptedToInstallSnapshot" -> false;
+              case "getLastRpcResponseTime", "getLastHeartbeatSendTime" -> Timestamp.currentTime();
+              default -> throw new UnsupportedOperationException(method.getName());
+            });
   }
 }

@@ -108,7 +108,8 @@ public final class RetryingLogAppender extends GrpcLogAppender {
       return super.newAppendEntriesRequest(callId, true);
     }
     if (!isSilentAndFarBehind()) {
-      return super.newAppendEntriesRequest(callId, heartbeat);
+      // a reply may have shown the need for a snapshot since Ratis looked for it
+      return super.newAppendEntriesRequest(callId, heartbeat || needsSnapshot());
     }
     return getHeartbeatWaitTimeMs() > 0 ? null : super.newAppendEntriesRequest(callId, true);
   }
@@ -196,7 +197,11 @@ public final class RetryingLogAppender extends GrpcLogAppender {
   }
 
   private boolean isSilentAndFarBehind() {
-    return isSilent() && super.shouldInstallSnapshot() != null;
+    return isSilent() && needsSnapshot();
+  }
+
+  private boolean needsSnapshot() {
+    return super.shouldInstallSnapshot() != null;
   }
 
   private boolean isSilent() {

@@ -1,12 +1,11 @@
 package selaras.consensus.ratis.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static selaras.consensus.ratis.workaround.Fakes.fake;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,10 +40,6 @@ final class DurableRepliesTest {
     return method.getName().equals("installSnapshot")
         ? InstallSnapshotReplyProto.getDefaultInstance()
         : write;
-  }
-
-  private static <T> T fake(Class<T> type, InvocationHandler calls) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
   private CompletableFuture<?> install(boolean isLastPart) {

@@ -1,9 +1,8 @@
 package selaras.consensus.ratis.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static selaras.consensus.ratis.workaround.Fakes.fake;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -56,10 +55,6 @@ final class WaitingAppendsTest {
     accepted.add(request.getLeaderCommit());
     threads.put(request.getLeaderCommit(), Thread.currentThread());
     return CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
-  }
-
-  private static <T> T fake(Class<T> type, InvocationHandler calls) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(long term, long commit)
