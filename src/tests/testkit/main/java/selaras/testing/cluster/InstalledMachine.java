@@ -50,8 +50,9 @@ public final class InstalledMachine {
   /** Returns the process {@code node} or {@code redis}, if it runs. */
   public Optional<ProcessHandle> process(String name) {
     try {
-      String pid = Files.readString(folder.resolve("data/" + name + ".pid"));
-      return ProcessHandle.of(Long.parseLong(pid.strip()));
+      String pid = Files.readString(folder.resolve("data/" + name + ".pid")).strip();
+      // the file is empty for a moment while the supervisor starts the program again
+      return pid.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(pid));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
