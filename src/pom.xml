@@ -79,9 +79,6 @@
     <junit.version>6.1.3</junit.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <surefire.version>3.6.1</surefire.version>
-    <!-- 1.28 is the last that runs on JDK 17, where it can read neither "case ... when" nor record patterns; see the
-         profile newer-jdk -->
-    <google-java-format.version>1.28.0</google-java-format.version>
     <!-- of the toolchain, if Maven runs on an older JDK; see the profile newer-jdk -->
     <java.program>java</java.program>
   </properties>
@@ -378,7 +375,7 @@
                 <include>examples/*/src/**/*.java</include>
               </includes>
               <googleJavaFormat>
-                <version>${google-java-format.version}</version>
+                <version>2.0.0</version>
               </googleJavaFormat>
             </java>
           </configuration>
@@ -690,8 +687,6 @@
       <properties>
         <!-- the JDK that runs the build, since the one on the PATH may be older -->
         <java.program>${java.home}/bin/java</java.program>
-        <!-- 1.37.0 does not work with this version of Spotless -->
-        <google-java-format.version>1.36.1</google-java-format.version>
       </properties>
     </profile>
   </profiles>

@@ -64,10 +64,9 @@ final class LeftOutTestsTest {
   void skip_failsAStrictRun_unlessTheTestIsNamed(Class<?> tests) {
     assertThat(run(tests, true, "Other").getFailures())
         .singleElement()
-        .satisfies(
-            it ->
-                assertThat(it.getException())
-                    .hasMessageContainingAll("is missing", "-Dwithout=" + tests.getSimpleName()));
+        .satisfies(it ->
+            assertThat(it.getException())
+                .hasMessageContainingAll("is missing", "-Dwithout=" + tests.getSimpleName()));
     assertThat(run(tests, true, "Other," + tests.getSimpleName()).getFailures()).isEmpty();
     assertThat(run(tests, false, "Other").getFailures()).isEmpty();
   }

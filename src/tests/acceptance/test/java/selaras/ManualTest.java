@@ -158,11 +158,10 @@ final class ManualTest {
     assertThat(ManualPage.of("docs/reference/settings.md").rows())
         .filteredOn(row -> row.size() == 3 && !defaultOf(row.get(0).replace("`", "")).isEmpty())
         .hasSizeGreaterThan(10)
-        .allSatisfy(
-            row ->
-                assertThat(row.get(1).replaceAll("`| \\(.*|(?<=\\d),(?=\\d{3})", ""))
-                    .as(row.get(0))
-                    .isEqualTo(defaultOf(row.get(0).replace("`", ""))));
+        .allSatisfy(row ->
+            assertThat(row.get(1).replaceAll("`| \\(.*|(?<=\\d),(?=\\d{3})", ""))
+                .as(row.get(0))
+                .isEqualTo(defaultOf(row.get(0).replace("`", ""))));
   }
 
   @Test
@@ -170,11 +169,10 @@ final class ManualTest {
     assertThat(PAGES.stream().flatMap(page -> KEY_AND_DEFAULT.matcher(page.text()).results()))
         .filteredOn(it -> !defaultOf(it.group(1)).isEmpty())
         .isNotEmpty()
-        .allSatisfy(
-            it ->
-                assertThat(it.group(2).replace(",", ""))
-                    .as(it.group(1))
-                    .isEqualTo(defaultOf(it.group(1))));
+        .allSatisfy(it ->
+            assertThat(it.group(2).replace(",", ""))
+                .as(it.group(1))
+                .isEqualTo(defaultOf(it.group(1))));
   }
 
   private static String defaultOf(String key) {

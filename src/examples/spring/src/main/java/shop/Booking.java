@@ -51,17 +51,16 @@ class Booking {
   private void book(Order order, long token) {
     int left = readStock(order.item(), token);
     String state = left > 0 ? "booked" : "sold-out";
-    transaction.executeWithoutResult(
-        status -> {
-          writeStock(order.item(), Math.max(left - 1, 0), token);
-          database
-              .sql("insert into orders (id, item, cents, state) values (?, ?, ?, ?)")
-              .params(order.id(), order.item(), order.cents(), state)
-              .update();
-          if (left > 0) {
-            outbox.publish("boot-booked", order);
-          }
-        });
+    transaction.executeWithoutResult(status -> {
+      writeStock(order.item(), Math.max(left - 1, 0), token);
+      database
+          .sql("insert into orders (id, item, cents, state) values (?, ?, ?, ?)")
+          .params(order.id(), order.item(), order.cents(), state)
+          .update();
+      if (left > 0) {
+        outbox.publish("boot-booked", order);
+      }
+    });
   }
 
   /** Raises the fence first, so that no earlier holder of the lock can write after this read. */

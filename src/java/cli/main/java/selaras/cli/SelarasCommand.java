@@ -204,9 +204,8 @@ public final class SelarasCommand {
     if (failure.status() == ExitStatus.UNAVAILABLE || failure.status() == ExitStatus.NOT_ALLOWED) {
       local
           .unreadableFile()
-          .ifPresent(
-              file ->
-                  terminal.note("You may not read " + file + ", so it was not used. Try sudo."));
+          .ifPresent(file ->
+              terminal.note("You may not read " + file + ", so it was not used. Try sudo."));
     }
     return failure.status();
   }

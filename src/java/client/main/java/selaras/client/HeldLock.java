@@ -146,10 +146,9 @@ public final class HeldLock implements AutoCloseable {
     grant
         .lease()
         .loss()
-        .ifPresent(
-            why -> {
-              throw new LockLostException(grant.spec().toString(), why, cause);
-            });
+        .ifPresent(why -> {
+          throw new LockLostException(grant.spec().toString(), why, cause);
+        });
   }
 
   /**

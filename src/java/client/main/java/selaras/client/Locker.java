@@ -236,11 +236,10 @@ final class Locker {
     grant.lease().onLost(why -> lost(grant, why));
     grant
         .end()
-        .thenRun(
-            () -> {
-              grants.remove(grant);
-              forget.run();
-            });
+        .thenRun(() -> {
+          grants.remove(grant);
+          forget.run();
+        });
     if (closed) {
       grant.release();
       throw new IllegalStateException("the client is closed");
@@ -262,11 +261,10 @@ final class Locker {
     closed = true;
     List<CompletableFuture<?>> ends = new ArrayList<>();
     // cancel open requests first, or they would be granted the locks that are released here
-    openRequests.forEach(
-        (holderId, call) -> {
-          call.answer().cancel(true);
-          ends.add(unlocks.unlockCancelled(call.resource(), holderId));
-        });
+    openRequests.forEach((holderId, call) -> {
+      call.answer().cancel(true);
+      ends.add(unlocks.unlockCancelled(call.resource(), holderId));
+    });
     ends.addAll(unlocks.underWay());
     for (Grant grant : List.copyOf(grants)) {
       ends.add(grant.end());

@@ -225,11 +225,10 @@ final class QueueWorkers {
     worker
         .loop()
         .allSettled()
-        .thenRun(
-            () -> {
-              workers.remove(worker);
-              messaging.handlers().remove(worker.running());
-            });
+        .thenRun(() -> {
+          workers.remove(worker);
+          messaging.handlers().remove(worker.running());
+        });
   }
 
   /**

@@ -83,12 +83,11 @@ public final class Topic {
     }
     return topic.body().getAsJsonArray("subscriptions").asList().stream()
         .map(JsonElement::getAsJsonObject)
-        .map(
-            it ->
-                new TopicSubscription(
-                    it.get("queue").getAsString(),
-                    Optional.ofNullable(it.get("filter")).map(JsonElement::getAsString),
-                    it.get("backlog").getAsLong()))
+        .map(it ->
+            new TopicSubscription(
+                it.get("queue").getAsString(),
+                Optional.ofNullable(it.get("filter")).map(JsonElement::getAsString),
+                it.get("backlog").getAsLong()))
         .toList();
   }
 

@@ -88,13 +88,12 @@ final class Unlocks {
     return parts
         .calls()
         .send(call, CallTimeouts.of(left))
-        .thenCompose(
-            answer -> {
-              if (answer.status() != 429 || left.compareTo(PAUSE_IF_TOO_MANY) < 0) {
-                return CompletableFuture.completedFuture(answer);
-              }
-              return after(PAUSE_IF_TOO_MANY, () -> sendUntil(end, call));
-            });
+        .thenCompose(answer -> {
+          if (answer.status() != 429 || left.compareTo(PAUSE_IF_TOO_MANY) < 0) {
+            return CompletableFuture.completedFuture(answer);
+          }
+          return after(PAUSE_IF_TOO_MANY, () -> sendUntil(end, call));
+        });
   }
 
   private CompletableFuture<Answer> after(
@@ -115,12 +114,11 @@ final class Unlocks {
       after(
               Duration.ofSeconds(ABANDON_AFTER_SECONDS[time]),
               () -> send(ofHolder(resource, holderId)))
-          .whenComplete(
-              (answer, failure) -> {
-                if (failure != null || !answer.isSuccess()) {
-                  abandon(resource, holderId, time + 1);
-                }
-              });
+          .whenComplete((answer, failure) -> {
+            if (failure != null || !answer.isSuccess()) {
+              abandon(resource, holderId, time + 1);
+            }
+          });
     }
   }
 

@@ -129,18 +129,14 @@ final class BeanDelivery implements Work {
     String why = (outcome.cause().error() + "\n" + outcome.cause().stackTrace()).strip();
     bean.source()
         .maxDeliveries()
-        .thenAccept(
-            ofQueue -> {
-              boolean isDead = isLast || (counts && deliveries >= ofQueue);
-              String next =
-                  isDead
-                      ? "is a dead letter now"
-                      : RetryOutlook.of(message.expiresAt(), Instant.now());
-              String line =
-                  "%s %s (%s): %s".formatted(message, next, message.describeDelivery(), why);
-              // this may be another thread, if the queue's settings had to be read first
-              CurrentTrace.run(message.trace(), () -> LOG.log(Level.WARNING, line));
-            });
+        .thenAccept(ofQueue -> {
+          boolean isDead = isLast || (counts && deliveries >= ofQueue);
+          String next =
+              isDead ? "is a dead letter now" : RetryOutlook.of(message.expiresAt(), Instant.now());
+          String line = "%s %s (%s): %s".formatted(message, next, message.describeDelivery(), why);
+          // this may be another thread, if the queue's settings had to be read first
+          CurrentTrace.run(message.trace(), () -> LOG.log(Level.WARNING, line));
+        });
   }
 
   /**

@@ -74,13 +74,9 @@ public abstract class BeanMethod {
         .map(each -> each.getGenericParameterTypes()[0])
         .filter(type -> !(type instanceof TypeVariable))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    bean.getName()
-                        + " has to implement "
-                        + name
-                        + " with the class of its messages"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                bean.getName() + " has to implement " + name + " with the class of its messages"));
   }
 
   /**

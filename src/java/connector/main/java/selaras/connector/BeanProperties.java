@@ -95,11 +95,10 @@ public abstract class BeanProperties implements ActivationSpec, Serializable {
       Function<QueueResourceAdapter, String> ofAdapter) {
     return Optional.ofNullable(own)
         .or(() -> Optional.ofNullable(pool).map(ofPool).filter(text -> !text.isBlank()))
-        .or(
-            () ->
-                resourceAdapter instanceof QueueResourceAdapter adapter
-                    ? Optional.ofNullable(ofAdapter.apply(adapter))
-                    : Optional.empty())
+        .or(() ->
+            resourceAdapter instanceof QueueResourceAdapter adapter
+                ? Optional.ofNullable(ofAdapter.apply(adapter))
+                : Optional.empty())
         .map(String::strip)
         .filter(text -> !text.isEmpty());
   }

@@ -67,9 +67,8 @@ public abstract class ManagedFactory
   @Override
   public Object createConnectionFactory() throws ResourceException {
     adapter();
-    return createConnectionFactory(
-        (factory, request) ->
-            factory.createManagedConnection(null, request).getConnection(null, request));
+    return createConnectionFactory((factory, request) ->
+        factory.createManagedConnection(null, request).getConnection(null, request));
   }
 
   @Override

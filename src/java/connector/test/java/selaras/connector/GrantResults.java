@@ -20,8 +20,9 @@ final class GrantResults {
             .get(0)
             .getAsJsonObject();
     return """
-        {"success": true, "results": [{"pool": %s, "number": %s, "waited_ms": 0, "responses": [
-          {"queue": "orders", "status": 200, "body": %s}]}]}"""
+    {"success": true, "results": [{"pool": %s, "number": %s, "waited_ms": 0, "responses": [
+      {"queue": "orders", "status": 200, "body": %s}]}]}\
+    """
         .formatted(grant.get("pool"), grant.get("number"), body);
   }
 }

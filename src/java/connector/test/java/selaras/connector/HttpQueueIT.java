@@ -110,13 +110,12 @@ class HttpQueueIT {
     int other = node("/receive", 200, MESSAGE);
 
     assertThat(polls(busy, other).next().message())
-        .satisfies(
-            message -> {
-              assertThat(message.id()).isEqualTo("m");
-              assertThat(message.key()).contains("k");
-              assertThat(message.json()).isEqualTo("{\"a\":[1.50,null]}");
-              assertThat(message.deliveries()).isEqualTo(2);
-            });
+        .satisfies(message -> {
+          assertThat(message.id()).isEqualTo("m");
+          assertThat(message.key()).contains("k");
+          assertThat(message.json()).isEqualTo("{\"a\":[1.50,null]}");
+          assertThat(message.deliveries()).isEqualTo(2);
+        });
   }
 
   @Test

@@ -118,11 +118,10 @@ class KeptConnectionTest {
     begin(OUTER, first);
     threadHas(null, Status.STATUS_NO_TRANSACTION);
     var send =
-        new FutureTask<Void>(
-            () -> {
-              kept.send("orders", "1");
-              return null;
-            });
+        new FutureTask<Void>(() -> {
+          kept.send("orders", "1");
+          return null;
+        });
     Thread.startVirtualThread(send);
     send.get(30, TimeUnit.SECONDS);
     assertThat(service.calls).isEmpty();

@@ -290,14 +290,13 @@ class SendingTransactionTest {
   void recover_noAnswer_waitsForOneWhileTheAdapterRuns() throws Exception {
     service.isSilentTo("GET");
     var recovery =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return transaction.recover(XAResource.TMSTARTRSCAN).length;
-              } catch (XAException e) {
-                return e.errorCode;
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return transaction.recover(XAResource.TMSTARTRSCAN).length;
+          } catch (XAException e) {
+            return e.errorCode;
+          }
+        });
     Eventually.holds("it has asked twice", () -> service.calls.size() >= 2);
     assertThat(recovery).isNotDone();
     isRunning.set(false);

@@ -138,13 +138,12 @@ public class SelarasAutoConfiguration {
       // the keys that Spring Boot gives the meters of its caches, since Prometheus needs the same
       Tags tags = Tags.of("cache.manager", "selaras", "name", "selaras");
       return registry ->
-          client.ifUnique(
-              its -> {
-                new LocalCacheMetrics(its, "selaras", tags).bindTo(registry);
-                Gauge.builder("selaras.cache.evictions.pending", its, Selaras::pendingEvictions)
-                    .description("Evictions that are being retried in the background")
-                    .register(registry);
-              });
+          client.ifUnique(its -> {
+            new LocalCacheMetrics(its, "selaras", tags).bindTo(registry);
+            Gauge.builder("selaras.cache.evictions.pending", its, Selaras::pendingEvictions)
+                .description("Evictions that are being retried in the background")
+                .register(registry);
+          });
     }
   }
 

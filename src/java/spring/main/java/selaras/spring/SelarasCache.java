@@ -108,11 +108,10 @@ final class SelarasCache implements Cache {
     return entry(key, type)
         .access()
         .lookAsync()
-        .thenApply(
-            look -> {
-              puts.lookedAsync(look);
-              return look.value().map(SimpleValueWrapper::new).orElse(null);
-            });
+        .thenApply(look -> {
+          puts.lookedAsync(look);
+          return look.value().map(SimpleValueWrapper::new).orElse(null);
+        });
   }
 
   @Override
@@ -202,11 +201,10 @@ final class SelarasCache implements Cache {
     public CompletableFuture<Object> load(Look miss) {
       return loader
           .get()
-          .thenApply(
-              loaded -> {
-                miss.storeAsync(loaded, shared.timeToLive());
-                return loaded;
-              });
+          .thenApply(loaded -> {
+            miss.storeAsync(loaded, shared.timeToLive());
+            return loaded;
+          });
     }
 
     @Override

@@ -81,11 +81,8 @@ final class SingleLoads {
     return caller
         .await(other.end().copy().completeOnTimeout(null, left, TimeUnit.NANOSECONDS))
         .thenCompose(ended -> caller.look())
-        .thenCompose(
-            look ->
-                hit(look)
-                    .or(() -> valueOf(other, begun))
-                    .orElseGet(() -> missed(id, caller, begun)));
+        .thenCompose(look ->
+            hit(look).or(() -> valueOf(other, begun)).orElseGet(() -> missed(id, caller, begun)));
   }
 
   private static Optional<CompletableFuture<Object>> valueOf(Load other, long begun) {
@@ -101,14 +98,13 @@ final class SingleLoads {
             .thenCompose(Caller::look)
             .thenCompose(look -> hit(look).orElseGet(() -> load(id, caller, look)));
     return value
-        .whenComplete(
-            (loaded, failure) -> {
-              if (failure == null) {
-                mine.loaded().complete(Optional.ofNullable(loaded));
-              }
-              loads.remove(id, mine);
-              mine.end().complete(null);
-            })
+        .whenComplete((loaded, failure) -> {
+          if (failure == null) {
+            mine.loaded().complete(Optional.ofNullable(loaded));
+          }
+          loads.remove(id, mine);
+          mine.end().complete(null);
+        })
         .copy(); // a caller that cancels its future must not prevent the end
   }
 

@@ -128,9 +128,8 @@ final class WorkerDeclarations {
         schedule.map(NamedSchedule::name).equals(other.schedule.map(NamedSchedule::name));
     boolean settingsDiffer =
         settings.entrySet().stream()
-            .anyMatch(
-                it ->
-                    !it.getValue().equals(other.settings.getOrDefault(it.getKey(), it.getValue())));
+            .anyMatch(it ->
+                !it.getValue().equals(other.settings.getOrDefault(it.getKey(), it.getValue())));
     return (queue.equals(other.queue) && settingsDiffer)
         || (isOfOnePace && !pace.equals(other.pace))
         || (isOfOneSchedule && !schedule.equals(other.schedule));

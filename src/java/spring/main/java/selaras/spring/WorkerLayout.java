@@ -33,15 +33,14 @@ final class WorkerLayout {
             "include", properties.include(),
             "exclude", properties.exclude(),
             "queues", properties.queues().keySet());
-    named.forEach(
-        (property, names) -> {
-          for (String name : names) {
-            if (!queues.contains(name)) {
-              throw new IllegalStateException(
-                  "selaras.workers." + property + " names " + name + ", which has no @QueueWorker");
-            }
-          }
-        });
+    named.forEach((property, names) -> {
+      for (String name : names) {
+        if (!queues.contains(name)) {
+          throw new IllegalStateException(
+              "selaras.workers." + property + " names " + name + ", which has no @QueueWorker");
+        }
+      }
+    });
   }
 
   boolean runs(String queue) {
@@ -68,13 +67,12 @@ final class WorkerLayout {
 
   /** Returns what the health endpoint shows of the pool. */
   Optional<Map<String, Object>> describePool() {
-    return pool.map(
-        it -> {
-          Map<String, Object> details = new LinkedHashMap<>();
-          details.put("concurrency", it.concurrency());
-          details.put("running", it.running());
-          details.put("queues", it.queues().keySet());
-          return details;
-        });
+    return pool.map(it -> {
+      Map<String, Object> details = new LinkedHashMap<>();
+      details.put("concurrency", it.concurrency());
+      details.put("running", it.running());
+      details.put("queues", it.queues().keySet());
+      return details;
+    });
   }
 }

@@ -140,13 +140,12 @@ final class CacheAnnotationsTest {
 
   @Test
   void keysWithTheSameText_doNotShareAValue() {
-    run(
-        shop -> {
-          shop.search("Lee, Ann", "Bern");
-          assertThat(shop.search("Lee, Ann", "Bern")).isEqualTo("Lee, Ann in Bern");
-          assertThat(shop.loads()).isOne();
-          assertThat(shop.search("Lee", "Ann, Bern")).isEqualTo("Lee in Ann, Bern");
-        });
+    run(shop -> {
+      shop.search("Lee, Ann", "Bern");
+      assertThat(shop.search("Lee, Ann", "Bern")).isEqualTo("Lee, Ann in Bern");
+      assertThat(shop.loads()).isOne();
+      assertThat(shop.search("Lee", "Ann, Bern")).isEqualTo("Lee in Ann, Bern");
+    });
   }
 
   @Test
@@ -168,45 +167,40 @@ final class CacheAnnotationsTest {
 
   @Test
   void valueThatJsonWouldChange_isNotCached() {
-    run(
-        shop -> {
-          assertThat(shop.customer(true).blocked).isTrue();
-          assertThat(shop.customer(true).blocked).isTrue();
-          assertThat(shop.loads()).isEqualTo(2);
-          shop.customer(false);
-          assertThat(shop.customer(false).blocked).isFalse();
-          assertThat(shop.loads()).isEqualTo(3);
-        });
+    run(shop -> {
+      assertThat(shop.customer(true).blocked).isTrue();
+      assertThat(shop.customer(true).blocked).isTrue();
+      assertThat(shop.loads()).isEqualTo(2);
+      shop.customer(false);
+      assertThat(shop.customer(false).blocked).isFalse();
+      assertThat(shop.loads()).isEqualTo(3);
+    });
   }
 
   @Test
   void inheritedMethod_hasTheTypeThatTheBeanNames() {
     run(shop -> shop.inherited(() -> List.of(new Order("1"))));
-    run(
-        shop ->
-            assertThat(shop.inherited(() -> List.of(unexpected())))
-                .containsExactly(new Order("1")));
+    run(shop ->
+        assertThat(shop.inherited(() -> List.of(unexpected()))).containsExactly(new Order("1")));
   }
 
   @Test
   void cachePut_afterAMissThatStoredNothing_evicts() {
-    run(
-        shop -> {
-          shop.find("draft");
-          CompletableFuture.runAsync(() -> shop.find("old")).join();
-          shop.save(new Order("new"));
-          assertThat(shop.find("new")).isEqualTo(new Order("new"));
-        });
+    run(shop -> {
+      shop.find("draft");
+      CompletableFuture.runAsync(() -> shop.find("old")).join();
+      shop.save(new Order("new"));
+      assertThat(shop.find("new")).isEqualTo(new Order("new"));
+    });
   }
 
   @Test
   void methodThatNamesTheManager_hitsInAnotherProcess() {
     run(shop -> shop.byNamedManager("1"));
-    run(
-        shop -> {
-          assertThat(shop.byNamedManager("1")).isEqualTo(new Order("1"));
-          assertThat(shop.loads()).isZero();
-        });
+    run(shop -> {
+      assertThat(shop.byNamedManager("1")).isEqualTo(new Order("1"));
+      assertThat(shop.loads()).isZero();
+    });
   }
 
   static class OneKey implements CachingConfigurer {
@@ -220,10 +214,8 @@ final class CacheAnnotationsTest {
   void ownConfigurer_isUsed_andValuesKeepTheirTypes() {
     ApplicationContextRunner own = application.withBean(OneKey.class);
     own.run(context -> context.getBean(Shop.class).mono("1").block(BOUND));
-    own.run(
-        context ->
-            assertThat(context.getBean(Shop.class).mono("2").block(BOUND))
-                .isEqualTo(new Order("1")));
+    own.run(context ->
+        assertThat(context.getBean(Shop.class).mono("2").block(BOUND)).isEqualTo(new Order("1")));
   }
 
   @Test
@@ -246,34 +238,31 @@ final class CacheAnnotationsTest {
   void sync_manyThreads_waitForOneLoad(boolean isNull) {
     Order value = isNull ? null : new Order("1");
     CountDownLatch mayEnd = new CountDownLatch(1);
-    run(
-        shop -> {
-          List<CompletableFuture<Order>> results = new ArrayList<>();
-          List<Thread> threads = new ArrayList<>();
-          for (int i = 0; i < 10; i++) {
-            results.add(
-                CompletableFuture.supplyAsync(
-                    () -> shop.once(() -> after(mayEnd, value)),
-                    task -> threads.add(new Thread(task))));
-          }
-          threads.forEach(Thread::start);
-          Eventually.holds("the others wait", () -> countWaiting(threads) == threads.size() - 1);
-          assertThat(shop.loads()).isLessThanOrEqualTo(1);
-          mayEnd.countDown();
-          assertThat(results).extracting(CompletableFuture::join).containsOnly(value);
-          assertThat(isNull || shop.loads() == 1).as("a stored value is loaded once").isTrue();
-        });
+    run(shop -> {
+      List<CompletableFuture<Order>> results = new ArrayList<>();
+      List<Thread> threads = new ArrayList<>();
+      for (int i = 0; i < 10; i++) {
+        results.add(
+            CompletableFuture.supplyAsync(
+                () -> shop.once(() -> after(mayEnd, value)),
+                task -> threads.add(new Thread(task))));
+      }
+      threads.forEach(Thread::start);
+      Eventually.holds("the others wait", () -> countWaiting(threads) == threads.size() - 1);
+      assertThat(shop.loads()).isLessThanOrEqualTo(1);
+      mayEnd.countDown();
+      assertThat(results).extracting(CompletableFuture::join).containsOnly(value);
+      assertThat(isNull || shop.loads() == 1).as("a stored value is loaded once").isTrue();
+    });
   }
 
   private static long countWaiting(List<Thread> threads) {
     return threads.stream()
-        .filter(
-            thread ->
-                Stream.of(thread.getStackTrace())
-                    .anyMatch(
-                        frame ->
-                            frame.getClassName().endsWith("BlockingCaller")
-                                && frame.getMethodName().equals("await")))
+        .filter(thread ->
+            Stream.of(thread.getStackTrace())
+                .anyMatch(frame ->
+                    frame.getClassName().endsWith("BlockingCaller")
+                        && frame.getMethodName().equals("await")))
         .count();
   }
 
@@ -288,66 +277,60 @@ final class CacheAnnotationsTest {
 
   @Test
   void sync_methodThatThrows_throwsItsExceptionAndLetsTheNextLoad() {
-    run(
-        shop -> {
-          assertThatIllegalStateException()
-              .isThrownBy(
-                  () ->
-                      shop.once(
-                          () -> {
-                            throw new IllegalStateException("meant to fail");
-                          }));
-          assertThat(shop.once(() -> new Order("1"))).isEqualTo(new Order("1"));
-          assertThat(shop.once(CacheAnnotationsTest::unexpected)).isEqualTo(new Order("1"));
-        });
+    run(shop -> {
+      assertThatIllegalStateException()
+          .isThrownBy(() ->
+              shop.once(() -> {
+                throw new IllegalStateException("meant to fail");
+              }));
+      assertThat(shop.once(() -> new Order("1"))).isEqualTo(new Order("1"));
+      assertThat(shop.once(CacheAnnotationsTest::unexpected)).isEqualTo(new Order("1"));
+    });
   }
 
   @Test
   void future_isCachedWhenItEnds_unlessItFailedOrWasEvictedMeanwhile() {
-    run(
-        shop -> {
-          assertThat(shop.future(CompletableFuture.failedFuture(new IllegalStateException())))
-              .failsWithin(BOUND)
-              .withThrowableOfType(ExecutionException.class);
-          CompletableFuture<Order> source = new CompletableFuture<>();
-          CompletableFuture<Order> outdated = shop.future(source);
-          Eventually.holds("it has missed", () -> shop.loads() == 2);
-          try (Selaras other = cluster.connect()) {
-            other.cache("futures").evict("k");
-          }
-          source.complete(new Order("old"));
-          assertThat(outdated).succeedsWithin(BOUND);
-          for (String id : List.of("new", "not loaded")) {
-            assertThat(shop.future(CompletableFuture.completedFuture(new Order(id))))
-                .succeedsWithin(BOUND)
-                .isEqualTo(new Order("new"));
-          }
-        });
+    run(shop -> {
+      assertThat(shop.future(CompletableFuture.failedFuture(new IllegalStateException())))
+          .failsWithin(BOUND)
+          .withThrowableOfType(ExecutionException.class);
+      CompletableFuture<Order> source = new CompletableFuture<>();
+      CompletableFuture<Order> outdated = shop.future(source);
+      Eventually.holds("it has missed", () -> shop.loads() == 2);
+      try (Selaras other = cluster.connect()) {
+        other.cache("futures").evict("k");
+      }
+      source.complete(new Order("old"));
+      assertThat(outdated).succeedsWithin(BOUND);
+      for (String id : List.of("new", "not loaded")) {
+        assertThat(shop.future(CompletableFuture.completedFuture(new Order(id))))
+            .succeedsWithin(BOUND)
+            .isEqualTo(new Order("new"));
+      }
+    });
   }
 
   @Test
   void sync_futures_shareOneLoad() {
-    run(
-        shop -> {
-          CompletableFuture<Order> source = new CompletableFuture<>();
-          var results = Stream.generate(() -> shop.futureOnce(source)).limit(10).toList();
-          source.complete(new Order("1"));
-          assertThat(results).extracting(CompletableFuture::join).containsOnly(new Order("1"));
-          assertThat(shop.loads()).isOne();
-        });
+    run(shop -> {
+      CompletableFuture<Order> source = new CompletableFuture<>();
+      var results = Stream.generate(() -> shop.futureOnce(source)).limit(10).toList();
+      source.complete(new Order("1"));
+      assertThat(results).extracting(CompletableFuture::join).containsOnly(new Order("1"));
+      assertThat(shop.loads()).isOne();
+    });
   }
 
   @Test
   void reactiveTypes_areCached() {
-    run(
-        shop -> {
-          for (int call = 0; call < 2; call++) {
-            assertThat(shop.mono("1").block(BOUND)).isEqualTo(new Order("1"));
-            assertThat(shop.flux("1").collectList().block(BOUND))
-                .containsExactly(new Order("1"), new Order("next"));
-          }
-          assertThat(shop.loads()).isEqualTo(2);
-        });
+    run(shop -> {
+      for (int call = 0; call < 2; call++) {
+        assertThat(shop.mono("1").block(BOUND)).isEqualTo(new Order("1"));
+        assertThat(shop.flux("1").collectList().block(BOUND))
+            .containsExactly(new Order("1"), new Order("next"));
+      }
+      assertThat(shop.loads()).isEqualTo(2);
+    });
   }
 
   /** A named cache writes its entries as the starter of release 0.3 did. */
@@ -358,19 +341,18 @@ final class CacheAnnotationsTest {
       old.cache("named").lookUp("1", Order.class).store(new Order("kept"), ttl);
       old.cache("prices").lookUp("k", Price.class).store(new Price(), ttl);
       old.cache("people").lookUp("SimpleKey [a, b, c]", String.class).store("another's", ttl);
-      run(
-          shop -> {
-            assertThat(shop.byNamedManager("1")).isEqualTo(new Order("kept"));
-            assertThat(shop.price(new Reduced())).isInstanceOf(Reduced.class);
-            assertThat(shop.search("a", "b, c")).isEqualTo("a in b, c");
+      run(shop -> {
+        assertThat(shop.byNamedManager("1")).isEqualTo(new Order("kept"));
+        assertThat(shop.price(new Reduced())).isInstanceOf(Reduced.class);
+        assertThat(shop.search("a", "b, c")).isEqualTo("a in b, c");
 
-            assertThat(old.cache("people").lookUp("SimpleKey [a, b, c]", String.class).value())
-                .contains("a in b, c");
-            old.cache("people").evict("SimpleKey [a, b, c]");
-            int loads = shop.loads();
-            shop.search("a", "b, c");
-            assertThat(shop.loads()).isEqualTo(loads + 1);
-          });
+        assertThat(old.cache("people").lookUp("SimpleKey [a, b, c]", String.class).value())
+            .contains("a in b, c");
+        old.cache("people").evict("SimpleKey [a, b, c]");
+        int loads = shop.loads();
+        shop.search("a", "b, c");
+        assertThat(shop.loads()).isEqualTo(loads + 1);
+      });
     }
   }
 }

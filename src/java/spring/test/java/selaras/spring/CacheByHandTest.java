@@ -54,13 +54,12 @@ final class CacheByHandTest {
 
   @Test
   void loaderThatIsInterrupted_leavesTheFlagSet() {
-    assertThatThrownBy(
-            () ->
-                cache.get(
-                    "k",
-                    () -> {
-                      throw new InterruptedException();
-                    }))
+    assertThatThrownBy(() ->
+            cache.get(
+                "k",
+                () -> {
+                  throw new InterruptedException();
+                }))
         .isInstanceOf(Cache.ValueRetrievalException.class);
     assertThat(Thread.interrupted()).isTrue();
   }
@@ -145,13 +144,12 @@ final class CacheByHandTest {
   void putIfAbsent_ofManyProcesses_storesOneValue() {
     List<CompletableFuture<Optional<Object>>> calls =
         IntStream.range(0, 8)
-            .mapToObj(
-                mine ->
-                    CompletableFuture.supplyAsync(
-                        () ->
-                            Optional.ofNullable(cacheOfNewManager().putIfAbsent("k", mine))
-                                .map(Cache.ValueWrapper::get),
-                        task -> new Thread(task).start()))
+            .mapToObj(mine ->
+                CompletableFuture.supplyAsync(
+                    () ->
+                        Optional.ofNullable(cacheOfNewManager().putIfAbsent("k", mine))
+                            .map(Cache.ValueWrapper::get),
+                    task -> new Thread(task).start()))
             .toList();
     List<Optional<Object>> results = calls.stream().map(CompletableFuture::join).toList();
     Optional<Object> winner = Optional.of(results.indexOf(Optional.empty()));

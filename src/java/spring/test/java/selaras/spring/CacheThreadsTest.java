@@ -60,64 +60,54 @@ final class CacheThreadsTest {
 
   @Test
   void sync_methodThatCallsAnotherWithItsKey_doesNotWaitForItself() {
-    run(
-        prices -> {
-          assertThat(CompletableFuture.supplyAsync(() -> prices.once(() -> prices.once(() -> 1))))
-              .succeedsWithin(BOUND)
-              .isEqualTo(1);
-          prices.change(() -> {});
-          assertThat(prices.later(() -> prices.later(() -> CompletableFuture.completedFuture(2))))
-              .succeedsWithin(BOUND)
-              .isEqualTo(2);
-          prices.change(() -> {});
-          assertThat(prices.reactive(() -> prices.reactive(() -> Mono.just(3))).block(BOUND))
-              .isEqualTo(3);
-        });
+    run(prices -> {
+      assertThat(CompletableFuture.supplyAsync(() -> prices.once(() -> prices.once(() -> 1))))
+          .succeedsWithin(BOUND)
+          .isEqualTo(1);
+      prices.change(() -> {});
+      assertThat(prices.later(() -> prices.later(() -> CompletableFuture.completedFuture(2))))
+          .succeedsWithin(BOUND)
+          .isEqualTo(2);
+      prices.change(() -> {});
+      assertThat(prices.reactive(() -> prices.reactive(() -> Mono.just(3))).block(BOUND))
+          .isEqualTo(3);
+    });
   }
 
   @Test
   void sync_manySubscribersOnOneThread_shareOneLoad() {
     AtomicInteger loads = new AtomicInteger();
     Mono<Integer> row = Mono.delay(Duration.ofMillis(100)).map(tick -> loads.incrementAndGet());
-    run(
-        prices -> {
-          List<Integer> all =
-              Flux.range(0, 100)
-                  .flatMap(i -> prices.reactive(() -> row))
-                  .collectList()
-                  .block(BOUND);
-          assertThat(all).hasSize(100).containsOnly(1);
-        });
+    run(prices -> {
+      List<Integer> all =
+          Flux.range(0, 100).flatMap(i -> prices.reactive(() -> row)).collectList().block(BOUND);
+      assertThat(all).hasSize(100).containsOnly(1);
+    });
   }
 
   @Test
   void evictionInTheContinuationOfARead_ends() {
-    run(
-        prices -> {
-          prices
-              .reactive(() -> Mono.just(1))
-              .flatMap(any -> prices.changeReactively())
-              .block(BOUND);
-          assertThat(prices.of(() -> 2)).isEqualTo(2);
-        });
+    run(prices -> {
+      prices.reactive(() -> Mono.just(1)).flatMap(any -> prices.changeReactively()).block(BOUND);
+      assertThat(prices.of(() -> 2)).isEqualTo(2);
+    });
   }
 
   @Test
   void methodThatIsInterrupted_returnsItsResultAndEvicts() {
-    run(
-        prices -> {
-          try {
-            for (int i = 0; i < 20; i++) {
-              int row = i;
-              assertThat(prices.of(() -> interrupted(row))).isEqualTo(row);
-              assertThat(prices.once(() -> row)).isEqualTo(row);
-              prices.change(() -> {});
-              assertThat(Thread.interrupted()).isTrue();
-            }
-          } finally {
-            Thread.interrupted();
-          }
-        });
+    run(prices -> {
+      try {
+        for (int i = 0; i < 20; i++) {
+          int row = i;
+          assertThat(prices.of(() -> interrupted(row))).isEqualTo(row);
+          assertThat(prices.once(() -> row)).isEqualTo(row);
+          prices.change(() -> {});
+          assertThat(Thread.interrupted()).isTrue();
+        }
+      } finally {
+        Thread.interrupted();
+      }
+    });
   }
 
   private static int interrupted(int row) {

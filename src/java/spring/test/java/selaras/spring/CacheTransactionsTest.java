@@ -106,100 +106,87 @@ final class CacheTransactionsTest {
   @ParameterizedTest
   @MethodSource("changes")
   void oldRowThatIsCachedBeforeTheCommit_isNotServed(Consumer<Prices> change) {
-    run(
-        prices -> {
-          transaction.executeWithoutResult(
-              status -> {
-                change.accept(prices);
-                assertThat(elsewhere(() -> prices.of(100))).isEqualTo(100);
-                assertThat(prices.of(200)).as("its own change").isEqualTo(200);
-              });
-          assertThat(prices.of(200)).isEqualTo(200);
-        });
+    run(prices -> {
+      transaction.executeWithoutResult(status -> {
+        change.accept(prices);
+        assertThat(elsewhere(() -> prices.of(100))).isEqualTo(100);
+        assertThat(prices.of(200)).as("its own change").isEqualTo(200);
+      });
+      assertThat(prices.of(200)).isEqualTo(200);
+    });
   }
 
   @Test
   void loadedValue_isNotSeenBeforeTheCommit_norAfterARollback() {
-    run(
-        prices -> {
-          transaction.executeWithoutResult(
-              status -> {
-                prices.of(1);
-                prices.once(1);
-                assertThat(elsewhere(() -> prices.of(100))).isEqualTo(100);
-              });
-          prices.evict();
-          transaction.executeWithoutResult(
-              status -> {
-                prices.of(1);
-                prices.once(1);
-                status.setRollbackOnly();
-              });
-          assertThat(prices.of(100)).isEqualTo(100);
-        });
+    run(prices -> {
+      transaction.executeWithoutResult(status -> {
+        prices.of(1);
+        prices.once(1);
+        assertThat(elsewhere(() -> prices.of(100))).isEqualTo(100);
+      });
+      prices.evict();
+      transaction.executeWithoutResult(status -> {
+        prices.of(1);
+        prices.once(1);
+        status.setRollbackOnly();
+      });
+      assertThat(prices.of(100)).isEqualTo(100);
+    });
   }
 
   @Test
   void loadedValue_isCachedAfterTheCommit_unlessItWasEvicted() {
-    run(
-        prices -> {
-          transaction.executeWithoutResult(
-              status -> {
-                prices.of(100);
-                prices.evict();
-              });
-          transaction.executeWithoutResult(status -> prices.of(200));
-          assertThat(prices.of(0)).isEqualTo(200);
-        });
+    run(prices -> {
+      transaction.executeWithoutResult(status -> {
+        prices.of(100);
+        prices.evict();
+      });
+      transaction.executeWithoutResult(status -> prices.of(200));
+      assertThat(prices.of(0)).isEqualTo(200);
+    });
   }
 
   @Test
   void readOnlyTransaction_cachesAtOnce_butNotFromASnapshot() {
     transaction.setReadOnly(true);
-    run(
-        prices -> {
-          transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-          transaction.executeWithoutResult(status -> prices.of(100));
-          transaction.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
-          transaction.executeWithoutResult(
-              status -> {
-                prices.of(200);
-                assertThat(elsewhere(() -> prices.of(0))).isEqualTo(200);
-              });
-        });
+    run(prices -> {
+      transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+      transaction.executeWithoutResult(status -> prices.of(100));
+      transaction.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
+      transaction.executeWithoutResult(status -> {
+        prices.of(200);
+        assertThat(elsewhere(() -> prices.of(0))).isEqualTo(200);
+      });
+    });
   }
 
   @Test
   void innerTransaction_endsByItself() {
     transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    run(
-        prices -> {
-          transaction.executeWithoutResult(
-              outer -> {
-                prices.evict();
-                transaction.executeWithoutResult(inner -> prices.of(100));
-                assertThat(elsewhere(() -> prices.of(0))).isEqualTo(100);
-              });
-          assertThat(prices.of(200)).isEqualTo(200);
-        });
+    run(prices -> {
+      transaction.executeWithoutResult(outer -> {
+        prices.evict();
+        transaction.executeWithoutResult(inner -> prices.of(100));
+        assertThat(elsewhere(() -> prices.of(0))).isEqualTo(100);
+      });
+      assertThat(prices.of(200)).isEqualTo(200);
+    });
   }
 
   @Test
   void valuesPutByHand_areGoneAfterARollback() {
     CachingApplication.on(new InMemoryCluster())
-        .run(
-            context -> {
-              var cache = context.getBean(CacheManager.class).getCache("prices");
-              cache.get("tea");
-              transaction.executeWithoutResult(
-                  (TransactionStatus status) -> {
-                    cache.put("tea", 1);
-                    cache.putIfAbsent("rice", 1);
-                    status.setRollbackOnly();
-                  });
-              assertThat(cache.get("tea")).isNull();
-              assertThat(cache.get("rice")).isNull();
-            });
+        .run(context -> {
+          var cache = context.getBean(CacheManager.class).getCache("prices");
+          cache.get("tea");
+          transaction.executeWithoutResult((TransactionStatus status) -> {
+            cache.put("tea", 1);
+            cache.putIfAbsent("rice", 1);
+            status.setRollbackOnly();
+          });
+          assertThat(cache.get("tea")).isNull();
+          assertThat(cache.get("rice")).isNull();
+        });
   }
 
   private static int cached(Selaras selaras, int row) {
@@ -208,24 +195,20 @@ final class CacheTransactionsTest {
 
   @Test
   void injectedClient_followsTheTransactionToo() {
-    runWithClient(
-        (prices, selaras) -> {
-          transaction.executeWithoutResult(
-              status -> {
-                cached(selaras, 1);
-                status.setRollbackOnly();
-              });
-          transaction.executeWithoutResult(
-              status -> {
-                assertThat(cached(selaras, 100)).isEqualTo(100);
-                selaras.evict("tea");
-                Eventually.holds(
-                    "the old row is cached",
-                    () -> elsewhere(() -> isCachedAfterLoading(selaras, 100)));
-                assertThat(cached(selaras, 200)).isEqualTo(200);
-              });
-          assertThat(cached(selaras, 200)).isEqualTo(200);
-        });
+    runWithClient((prices, selaras) -> {
+      transaction.executeWithoutResult(status -> {
+        cached(selaras, 1);
+        status.setRollbackOnly();
+      });
+      transaction.executeWithoutResult(status -> {
+        assertThat(cached(selaras, 100)).isEqualTo(100);
+        selaras.evict("tea");
+        Eventually.holds(
+            "the old row is cached", () -> elsewhere(() -> isCachedAfterLoading(selaras, 100)));
+        assertThat(cached(selaras, 200)).isEqualTo(200);
+      });
+      assertThat(cached(selaras, 200)).isEqualTo(200);
+    });
   }
 
   private static boolean isCachedAfterLoading(Selaras selaras, int row) {

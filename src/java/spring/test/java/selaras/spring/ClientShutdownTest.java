@@ -71,20 +71,18 @@ final class ClientShutdownTest {
     List<String> heldAtItsEnd = new ArrayList<>();
     application
         .withUserConfiguration(Beans.class)
-        .run(
-            context -> {
-              client.set(context.getBean(Selaras.class));
-              var task =
-                  new LockConfiguration(
-                      Instant.now(), "report", Duration.ofMinutes(10), Duration.ZERO);
-              SimpleLock ofTask = context.getBean(LockProvider.class).lock(task).orElseThrow();
-              context.getBean(SelarasLockRegistry.class).obtain("stock").lock();
-              context.getBean(Scheduler.class).restOfTask =
-                  () -> {
-                    heldAtItsEnd.addAll(cluster.holders().keySet());
-                    ofTask.unlock();
-                  };
-            });
+        .run(context -> {
+          client.set(context.getBean(Selaras.class));
+          var task =
+              new LockConfiguration(Instant.now(), "report", Duration.ofMinutes(10), Duration.ZERO);
+          SimpleLock ofTask = context.getBean(LockProvider.class).lock(task).orElseThrow();
+          context.getBean(SelarasLockRegistry.class).obtain("stock").lock();
+          context.getBean(Scheduler.class).restOfTask =
+              () -> {
+                heldAtItsEnd.addAll(cluster.holders().keySet());
+                ofTask.unlock();
+              };
+        });
     assertThat(heldAtItsEnd).containsExactly("report", "stock");
     Eventually.holds("all are released", WAIT, () -> cluster.holders().isEmpty());
     assertThatThrownBy(() -> client.get().tryLock("a")).hasMessage("the client is closed");
@@ -95,18 +93,17 @@ final class ClientShutdownTest {
     List<String> handled = new CopyOnWriteArrayList<>();
     application
         .withUserConfiguration(Beans.class)
-        .run(
-            context -> {
-              Selaras client = context.getBean(Selaras.class);
-              client.listen("mails", 1, String.class, mail -> handled.add("early"));
-              context.getBean(Scheduler.class).restOfTask =
-                  () -> {
-                    client.send("mails", "last");
-                    Pause.of(Duration.ofMillis(300));
-                    client.listen("mails", 1, String.class, mail -> handled.add("late"));
-                    Eventually.holds("it is handled", WAIT, () -> !handled.isEmpty());
-                  };
-            });
+        .run(context -> {
+          Selaras client = context.getBean(Selaras.class);
+          client.listen("mails", 1, String.class, mail -> handled.add("early"));
+          context.getBean(Scheduler.class).restOfTask =
+              () -> {
+                client.send("mails", "last");
+                Pause.of(Duration.ofMillis(300));
+                client.listen("mails", 1, String.class, mail -> handled.add("late"));
+                Eventually.holds("it is handled", WAIT, () -> !handled.isEmpty());
+              };
+        });
     assertThat(handled).containsExactly("late");
   }
 
@@ -116,19 +113,15 @@ final class ClientShutdownTest {
     CountDownLatch running = new CountDownLatch(2);
     application
         .withUserConfiguration(Beans.class)
-        .run(
-            context -> {
-              Selaras client = context.getBean(Selaras.class);
-              client.lead("reports", lock -> workUntilInterrupted("leader", running, events));
-              client.listen(
-                  "mails",
-                  1,
-                  String.class,
-                  mail -> workUntilInterrupted("handler", running, events));
-              client.send("mails", "long");
-              Eventually.holds("both run", WAIT, () -> running.getCount() == 0);
-              context.getBean(Scheduler.class).restOfTask = () -> events.add("bean");
-            });
+        .run(context -> {
+          Selaras client = context.getBean(Selaras.class);
+          client.lead("reports", lock -> workUntilInterrupted("leader", running, events));
+          client.listen(
+              "mails", 1, String.class, mail -> workUntilInterrupted("handler", running, events));
+          client.send("mails", "long");
+          Eventually.holds("both run", WAIT, () -> running.getCount() == 0);
+          context.getBean(Scheduler.class).restOfTask = () -> events.add("bean");
+        });
     assertThat(events).containsExactly("handler", "leader", "bean");
   }
 

@@ -79,26 +79,25 @@ final class ClusterOutageTest {
   @CsvSource({"0, false", "0, true", "10, false", "10, true"})
   void eviction_returns_andTheOldValueIsNeverServed(int copies, boolean isOfAll) {
     application(Prices.class, copies)
-        .run(
-            context -> {
-              Prices prices = context.getBean(Prices.class);
-              assertThat(List.of(prices.read(1), prices.read(0))).containsOnly(1);
+        .run(context -> {
+          Prices prices = context.getBean(Prices.class);
+          assertThat(List.of(prices.read(1), prices.read(0))).containsOnly(1);
 
-              isLost = call -> true;
-              Runnable change = isOfAll ? prices::changeAll : prices::change;
-              change.run();
-              assertThat(prices.read(2)).isEqualTo(2);
+          isLost = call -> true;
+          Runnable change = isOfAll ? prices::changeAll : prices::change;
+          change.run();
+          assertThat(prices.read(2)).isEqualTo(2);
 
-              isLost = call -> call.method().equals("DELETE");
-              assertThat(prices.read(3)).isEqualTo(3);
-              assertThat(context.getBean(SelarasHealthIndicator.class).health().getDetails())
-                  .containsEntry("pendingEvictions", 1);
+          isLost = call -> call.method().equals("DELETE");
+          assertThat(prices.read(3)).isEqualTo(3);
+          assertThat(context.getBean(SelarasHealthIndicator.class).health().getDetails())
+              .containsEntry("pendingEvictions", 1);
 
-              isLost = call -> false;
-              Selaras selaras = context.getBean(Selaras.class);
-              Eventually.holds("it is evicted", () -> selaras.pendingEvictions() == 0);
-              assertThat(List.of(prices.read(4), prices.read(0))).containsOnly(4);
-            });
+          isLost = call -> false;
+          Selaras selaras = context.getBean(Selaras.class);
+          Eventually.holds("it is evicted", () -> selaras.pendingEvictions() == 0);
+          assertThat(List.of(prices.read(4), prices.read(0))).containsOnly(4);
+        });
   }
 
   @Test
@@ -121,18 +120,16 @@ final class ClusterOutageTest {
       isLost = call -> attempts.get() < 2;
       Runnable declare = () -> selaras.topic("orders").subscribe("mails", "");
       assertThat(
-              selaras.whenAvailable(
-                  () -> {
-                    attempts.incrementAndGet();
-                    CompletableFuture.runAsync(declare, Runnable::run).join();
-                  }))
+              selaras.whenAvailable(() -> {
+                attempts.incrementAndGet();
+                CompletableFuture.runAsync(declare, Runnable::run).join();
+              }))
           .succeedsWithin(Duration.ofMinutes(1));
       assertThat(attempts).hasValue(2);
       assertThat(
-              selaras.whenAvailable(
-                  () -> {
-                    throw new IllegalStateException("meant to fail");
-                  }))
+              selaras.whenAvailable(() -> {
+                throw new IllegalStateException("meant to fail");
+              }))
           .failsWithin(Duration.ofMinutes(1))
           .withThrowableThat()
           .withCauseInstanceOf(IllegalStateException.class);
@@ -158,22 +155,18 @@ final class ClusterOutageTest {
   void application_starts_andItsWorkerFollowsItsDeclarations() {
     isLost = call -> true;
     application(Mailer.class, 0)
-        .run(
-            context -> {
-              HealthIndicator health = context.getBean(SelarasHealthIndicator.class);
-              assertThat(health.health().getDetails())
-                  .containsEntry("workers", List.of("Mailer.send"));
-              WorkerMethods workers = context.getBean(WorkerMethods.class);
-              workers.stop();
-              assertThat(workers.waiting()).isEmpty();
-              workers.start();
+        .run(context -> {
+          HealthIndicator health = context.getBean(SelarasHealthIndicator.class);
+          assertThat(health.health().getDetails()).containsEntry("workers", List.of("Mailer.send"));
+          WorkerMethods workers = context.getBean(WorkerMethods.class);
+          workers.stop();
+          assertThat(workers.waiting()).isEmpty();
+          workers.start();
 
-              isLost = call -> false;
-              Eventually.holds(
-                  "it has started", () -> health.health().getStatus().equals(Status.UP));
-              context.getBean(Selaras.class).publish("orders", "tea");
-              Eventually.holds(
-                  "it works", () -> context.getBean(Mailer.class).sent.contains("tea"));
-            });
+          isLost = call -> false;
+          Eventually.holds("it has started", () -> health.health().getStatus().equals(Status.UP));
+          context.getBean(Selaras.class).publish("orders", "tea");
+          Eventually.holds("it works", () -> context.getBean(Mailer.class).sent.contains("tea"));
+        });
   }
 }

@@ -80,14 +80,13 @@ final class InterceptorBeansTest {
   void configuredMdcKeys_reachTheirJob_andNotTheNextOnItsThread() {
     application
         .withPropertyValues("selaras.context.mdc-keys=tenant,request")
-        .run(
-            context -> {
-              MDC.setContextMap(Map.of("tenant", "acme", "secret", "stays"));
-              assertThat(mdcOfJob("first")).isEqualTo("{first=own, tenant=acme}");
+        .run(context -> {
+          MDC.setContextMap(Map.of("tenant", "acme", "secret", "stays"));
+          assertThat(mdcOfJob("first")).isEqualTo("{first=own, tenant=acme}");
 
-              MDC.clear();
-              assertThat(mdcOfJob("second")).isEqualTo("{second=own}");
-            });
+          MDC.clear();
+          assertThat(mdcOfJob("second")).isEqualTo("{second=own}");
+        });
   }
 
   @Test
@@ -98,11 +97,10 @@ final class InterceptorBeansTest {
       application
           .withBean(FailingJobs.class)
           .withPropertyValues("selaras.context.mdc-keys=request")
-          .run(
-              context -> {
-                MDC.put("request", "r-17");
-                selaras.submit("failing", "no stock").await(Duration.ofMinutes(1));
-              });
+          .run(context -> {
+            MDC.put("request", "r-17");
+            selaras.submit("failing", "no stock").await(Duration.ofMinutes(1));
+          });
     } finally {
       log.close();
     }

@@ -46,37 +46,36 @@ final class LocalCopiesTest {
     CachingApplication.on(cluster)
         .withPropertyValues("selaras.cache.local-copies=100")
         .withBean(Prices.class)
-        .run(
-            context -> {
-              context.getBean(MeterBinder.class).bindTo(meters);
-              Prices prices = context.getBean(Prices.class);
+        .run(context -> {
+          context.getBean(MeterBinder.class).bindTo(meters);
+          Prices prices = context.getBean(Prices.class);
 
-              Eventually.holds(
-                  "a shared copy",
-                  () -> {
-                    Price first = prices.of("tea");
-                    return first == prices.of("tea");
-                  });
+          Eventually.holds(
+              "a shared copy",
+              () -> {
+                Price first = prices.of("tea");
+                return first == prices.of("tea");
+              });
 
-              assertThat(gets("hit")).isPositive();
-              assertThat(gets("miss")).isPositive();
-              // a slow machine can end the lease at any time, and then there is no age
-              Eventually.holds(
-                  "an age of at most two seconds",
-                  () -> {
-                    double age = meters.get("selaras.cache.local.age").gauge().value();
-                    return age >= 0 && age <= 2;
-                  });
-              assertThat(meters.get("cache.puts").functionCounter().count()).isPositive();
-              assertThat(meters.get("cache.size").gauge().getId().getTags())
-                  .extracting(Tag::getKey)
-                  .containsExactly("cache", "cache.manager", "name");
-              Price before = prices.of("tea");
-              try (Selaras other = cluster.connect()) {
-                other.cache("prices").evict("tea");
-              }
-              assertThat(prices.of("tea").cents()).isGreaterThan(before.cents());
-            });
+          assertThat(gets("hit")).isPositive();
+          assertThat(gets("miss")).isPositive();
+          // a slow machine can end the lease at any time, and then there is no age
+          Eventually.holds(
+              "an age of at most two seconds",
+              () -> {
+                double age = meters.get("selaras.cache.local.age").gauge().value();
+                return age >= 0 && age <= 2;
+              });
+          assertThat(meters.get("cache.puts").functionCounter().count()).isPositive();
+          assertThat(meters.get("cache.size").gauge().getId().getTags())
+              .extracting(Tag::getKey)
+              .containsExactly("cache", "cache.manager", "name");
+          Price before = prices.of("tea");
+          try (Selaras other = cluster.connect()) {
+            other.cache("prices").evict("tea");
+          }
+          assertThat(prices.of("tea").cents()).isGreaterThan(before.cents());
+        });
   }
 
   @Test

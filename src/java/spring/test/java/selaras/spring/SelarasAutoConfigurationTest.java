@@ -39,13 +39,12 @@ final class SelarasAutoConfigurationTest {
 
   @Test
   void application_getsWhatItsLibrariesNeed() {
-    application.run(
-        context ->
-            assertThat(context)
-                .hasSingleBean(Selaras.class)
-                .hasSingleBean(SelarasLockRegistry.class)
-                .hasSingleBean(SelarasLockProvider.class)
-                .hasBean("selarasHealthIndicator"));
+    application.run(context ->
+        assertThat(context)
+            .hasSingleBean(Selaras.class)
+            .hasSingleBean(SelarasLockRegistry.class)
+            .hasSingleBean(SelarasLockProvider.class)
+            .hasBean("selarasHealthIndicator"));
   }
 
   @Test
@@ -65,26 +64,24 @@ final class SelarasAutoConfigurationTest {
     application
         .withPropertyValues(
             "selaras.nodes=http://a:1,http://b:2", "selaras.lease=1m", "selaras.name=shop")
-        .run(
-            context -> {
-              SelarasProperties properties = context.getBean(SelarasProperties.class);
-              assertThat(properties.nodes()).containsExactly("http://a:1", "http://b:2");
-              assertThat(properties.lease()).isEqualTo(Duration.ofMinutes(1));
-              assertThat(properties.name()).isEqualTo("shop");
-              assertThat(properties.workers().stopTimeout()).isEqualTo(Duration.ofSeconds(30));
-            });
+        .run(context -> {
+          SelarasProperties properties = context.getBean(SelarasProperties.class);
+          assertThat(properties.nodes()).containsExactly("http://a:1", "http://b:2");
+          assertThat(properties.lease()).isEqualTo(Duration.ofMinutes(1));
+          assertThat(properties.name()).isEqualTo("shop");
+          assertThat(properties.workers().stopTimeout()).isEqualTo(Duration.ofSeconds(30));
+        });
   }
 
   @Test
   void wrongValue_stopsTheApplicationWithItsReason() {
     application
         .withPropertyValues("selaras.lease=1ms")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessage("lease: PT0.001S; at least PT0.1S"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessage("lease: PT0.001S; at least PT0.1S"));
   }
 
   @Test
@@ -101,13 +98,12 @@ final class SelarasAutoConfigurationTest {
   void json_isWrittenByTheMapperOfTheApplication() {
     application
         .withPropertyValues("spring.jackson.property-naming-strategy=UPPER_CAMEL_CASE")
-        .run(
-            context -> {
-              JsonFormat json = context.getBean(JsonFormat.class);
-              Seat seat = new Seat(7, Duration.ofSeconds(90));
-              assertThat(json.write(seat)).contains("\"Row\":7");
-              assertThat(json.read(json.write(seat), Seat.class)).isEqualTo(seat);
-            });
+        .run(context -> {
+          JsonFormat json = context.getBean(JsonFormat.class);
+          Seat seat = new Seat(7, Duration.ofSeconds(90));
+          assertThat(json.write(seat)).contains("\"Row\":7");
+          assertThat(json.read(json.write(seat), Seat.class)).isEqualTo(seat);
+        });
   }
 
   record Ship(String order, boolean express) {}
@@ -125,16 +121,14 @@ final class SelarasAutoConfigurationTest {
             "spring.jackson.deserialization.fail-on-missing-creator-properties=true");
     strict
         .withBean(Selaras.class, () -> cluster.connect())
-        .run(
-            context ->
-                assertThatThrownBy(() -> readOldPayload(context.getBean(Selaras.class)))
-                    .hasMessageContaining("express"));
+        .run(context ->
+            assertThatThrownBy(() -> readOldPayload(context.getBean(Selaras.class)))
+                .hasMessageContaining("express"));
     strict
         .withBean(Selaras.class, () -> cluster.connect(Options.defaults()))
-        .run(
-            context ->
-                assertThat(readOldPayload(context.getBean(Selaras.class)))
-                    .isEqualTo(new Ship("1", false)));
+        .run(context ->
+            assertThat(readOldPayload(context.getBean(Selaras.class)))
+                .isEqualTo(new Ship("1", false)));
   }
 
   @Test

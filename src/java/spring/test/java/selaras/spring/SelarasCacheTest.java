@@ -103,52 +103,48 @@ final class SelarasCacheTest {
 
   @Test
   void values_haveTheTypesOfTheirMethods() {
-    run(
-        users -> {
-          User ann = users.find("ann");
-          assertThat(users.find("ann")).isEqualTo(ann);
-          assertThat(users.search("bob")).isEqualTo(users.search("bob"));
-          assertThat(users.search("")).isEmpty();
-          assertThat(users.friends(new Key(7))).isEqualTo(users.friends(new Key(7)));
-          run(same -> assertThat(same.find("ann")).as("in another process").isEqualTo(ann));
-        });
+    run(users -> {
+      User ann = users.find("ann");
+      assertThat(users.find("ann")).isEqualTo(ann);
+      assertThat(users.search("bob")).isEqualTo(users.search("bob"));
+      assertThat(users.search("")).isEmpty();
+      assertThat(users.friends(new Key(7))).isEqualTo(users.friends(new Key(7)));
+      run(same -> assertThat(same.find("ann")).as("in another process").isEqualTo(ann));
+    });
   }
 
   @Test
   void evictions_reachOtherProcesses() {
-    run(
-        users -> {
-          User ann = users.find("ann");
-          other.cache("users").evict("ann");
-          User next = users.find("ann");
-          assertThat(next).isNotEqualTo(ann);
-          run(same -> same.changed("ann"));
-          User last = users.find("ann");
-          assertThat(last).isNotEqualTo(next);
-          run(Users::allChanged);
-          assertThat(users.find("ann")).isNotEqualTo(last);
-        });
+    run(users -> {
+      User ann = users.find("ann");
+      other.cache("users").evict("ann");
+      User next = users.find("ann");
+      assertThat(next).isNotEqualTo(ann);
+      run(same -> same.changed("ann"));
+      User last = users.find("ann");
+      assertThat(last).isNotEqualTo(next);
+      run(Users::allChanged);
+      assertThat(users.find("ann")).isNotEqualTo(last);
+    });
   }
 
   @Test
   void valueThatChangesWhileItIsRead_isNotCached() {
-    run(
-        users -> {
-          users.meanwhile(() -> other.cache("users").evict("ann"));
-          User outdated = users.find("ann");
-          users.meanwhile(() -> {});
-          assertThat(users.find("ann")).isNotEqualTo(outdated);
-        });
+    run(users -> {
+      users.meanwhile(() -> other.cache("users").evict("ann"));
+      User outdated = users.find("ann");
+      users.meanwhile(() -> {});
+      assertThat(users.find("ann")).isNotEqualTo(outdated);
+    });
   }
 
   @Test
   void savedValue_isReadAgain() {
-    run(
-        users -> {
-          User ann = users.find("ann");
-          users.save(new User("ann", 100));
-          assertThat(users.find("ann")).isNotEqualTo(ann);
-        });
+    run(users -> {
+      User ann = users.find("ann");
+      users.save(new User("ann", 100));
+      assertThat(users.find("ann")).isNotEqualTo(ann);
+    });
   }
 
   @Test

@@ -56,13 +56,12 @@ final class SelarasJmsAutoConfigurationTest {
     springJmsAlone
         .withClassLoader(new FilteredClassLoader("org.springframework.boot.jms"))
         .withUserConfiguration(FailsOnce.class)
-        .run(
-            context -> {
-              assertThat(context).hasSingleBean(JmsTemplate.class);
-              context.getBean(JmsClient.class).destination("mails").send("hello");
-              assertThat(context.getBean(FailsOnce.class).received.get(60, TimeUnit.SECONDS))
-                  .isEqualTo("hello");
-            });
+        .run(context -> {
+          assertThat(context).hasSingleBean(JmsTemplate.class);
+          context.getBean(JmsClient.class).destination("mails").send("hello");
+          assertThat(context.getBean(FailsOnce.class).received.get(60, TimeUnit.SECONDS))
+              .isEqualTo("hello");
+        });
   }
 
   @Test
@@ -96,9 +95,8 @@ final class SelarasJmsAutoConfigurationTest {
   void factoryOfAnotherProvider_wins() {
     application
         .withConfiguration(AutoConfigurations.of(OtherProvider.class))
-        .run(
-            context ->
-                assertThat(context).hasSingleBean(ConnectionFactory.class).hasBean("otherFactory"));
+        .run(context ->
+            assertThat(context).hasSingleBean(ConnectionFactory.class).hasBean("otherFactory"));
   }
 
   @Test
@@ -107,11 +105,10 @@ final class SelarasJmsAutoConfigurationTest {
         .withBean(
             XAConnectionFactoryWrapper.class,
             () -> factory -> new SingleConnectionFactory((ConnectionFactory) factory))
-        .run(
-            context ->
-                assertThat(context)
-                    .getBean(ConnectionFactory.class)
-                    .isInstanceOf(SingleConnectionFactory.class));
+        .run(context ->
+            assertThat(context)
+                .getBean(ConnectionFactory.class)
+                .isInstanceOf(SingleConnectionFactory.class));
   }
 
   @AutoConfigurationPackage(basePackages = "org.opentest4j.shop")
@@ -120,19 +117,17 @@ final class SelarasJmsAutoConfigurationTest {
   @Test
   void objects_mayBeOfTheApplicationsOrganizationOrNamedInTheProperty() {
     Object inAJar = ValueWrapper.create("x");
-    application.run(
-        context ->
-            assertThatThrownBy(() -> echo(context.getBean(JmsTemplate.class), inAJar))
-                .hasMessageContaining("allowedClasses"));
+    application.run(context ->
+        assertThatThrownBy(() -> echo(context.getBean(JmsTemplate.class), inAJar))
+            .hasMessageContaining("allowedClasses"));
     application
         .withUserConfiguration(ShopOfThatOrganization.class)
         .withPropertyValues("selaras.jms.allowed-classes=a.B,java.io.File")
-        .run(
-            context -> {
-              JmsTemplate jms = context.getBean(JmsTemplate.class);
-              assertThat(echo(jms, inAJar)).hasSameClassAs(inAJar);
-              assertThat(echo(jms, new File("x"))).isEqualTo(new File("x"));
-            });
+        .run(context -> {
+          JmsTemplate jms = context.getBean(JmsTemplate.class);
+          assertThat(echo(jms, inAJar)).hasSameClassAs(inAJar);
+          assertThat(echo(jms, new File("x"))).isEqualTo(new File("x"));
+        });
   }
 
   private static Object echo(JmsTemplate jms, Object object) {

@@ -163,11 +163,10 @@ final class SelarasLockRegistryTest {
   @Test
   void interruptWhileItWaits_lockGoesOnAndKeepsTheFlag() throws Exception {
     FutureTask<Boolean> waiter =
-        new FutureTask<>(
-            () -> {
-              registry.obtain("a").lock();
-              return Thread.interrupted();
-            });
+        new FutureTask<>(() -> {
+          registry.obtain("a").lock();
+          return Thread.interrupted();
+        });
     interruptWhileTheLockIsHeld(waiter);
     assertThat(waiter.get(30, TimeUnit.SECONDS)).isTrue();
     assertThat(otherProcess.tryLock("a")).isEmpty();
@@ -176,16 +175,15 @@ final class SelarasLockRegistryTest {
   @Test
   void interruptJustBeforeTheGrant_leavesNoLockBehind() throws Exception {
     FutureTask<Boolean> waiter =
-        new FutureTask<>(
-            () -> {
-              try {
-                registry.obtain("a").tryLock(Long.MAX_VALUE, TimeUnit.DAYS);
-                registry.obtain("a").unlock();
-                return true;
-              } catch (InterruptedException e) {
-                return false;
-              }
-            });
+        new FutureTask<>(() -> {
+          try {
+            registry.obtain("a").tryLock(Long.MAX_VALUE, TimeUnit.DAYS);
+            registry.obtain("a").unlock();
+            return true;
+          } catch (InterruptedException e) {
+            return false;
+          }
+        });
     interruptWhileTheLockIsHeld(waiter);
     waiter.get(30, TimeUnit.SECONDS);
     Eventually.holds("nobody holds it", () -> cluster.holders().isEmpty());

@@ -54,18 +54,17 @@ final class WorkerDeclarationsTest {
   void pace_holdsBeforeTheFirstMessage_andADashDeclaresNoSchedule() {
     application
         .withBean(Mailer.class)
-        .run(
-            context -> {
-              context
-                  .getBean(Selaras.class)
-                  .sendAll(
-                      "mails",
-                      List.of("a1", "a2", "b1"),
-                      mail -> SendOptions.defaults().withKey(mail.substring(0, 1)));
-              List<String> sent = context.getBean(Mailer.class).sent;
-              Eventually.holds("the other key is handled", () -> sent.contains("b1"));
-              assertThat(sent).containsExactly("a1", "b1");
-            });
+        .run(context -> {
+          context
+              .getBean(Selaras.class)
+              .sendAll(
+                  "mails",
+                  List.of("a1", "a2", "b1"),
+                  mail -> SendOptions.defaults().withKey(mail.substring(0, 1)));
+          List<String> sent = context.getBean(Mailer.class).sent;
+          Eventually.holds("the other key is handled", () -> sent.contains("b1"));
+          assertThat(sent).containsExactly("a1", "b1");
+        });
   }
 
   @ParameterizedTest
@@ -104,8 +103,7 @@ final class WorkerDeclarationsTest {
   void declaration_withoutAWorker_failsTheStart() {
     application
         .withBean(WithoutWorker.class)
-        .run(
-            context ->
-                assertThat(context).getFailure().hasStackTraceContaining("needs @QueueWorker"));
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("needs @QueueWorker"));
   }
 }

@@ -48,23 +48,21 @@ final class WorkerLayoutTest {
   void maxConcurrency_limitsAllWorkersTogether_andUrgentOnesComeFirst() {
     application
         .withPropertyValues("selaras.workers.max-concurrency=3")
-        .run(
-            context -> {
-              Selaras selaras = context.getBean(Selaras.class);
-              selaras.sendAll("bulk", Collections.nCopies(10, "bulk"));
-              jobs.awaitStarted(3);
-              selaras.send("login-codes", "urgent");
+        .run(context -> {
+          Selaras selaras = context.getBean(Selaras.class);
+          selaras.sendAll("bulk", Collections.nCopies(10, "bulk"));
+          jobs.awaitStarted(3);
+          selaras.send("login-codes", "urgent");
 
-              assertThat(context.getBean(SelarasHealthIndicator.class).health().getDetails())
-                  .containsEntry(
-                      "pool",
-                      Map.of(
-                          "concurrency", 3, "running", 3, "queues", Set.of("bulk", "login-codes")));
-              jobs.permits.release();
-              jobs.awaitStarted(4);
-              assertThat(jobs.started).containsExactly("bulk", "bulk", "bulk", "urgent");
-              jobs.permits.release(10);
-            });
+          assertThat(context.getBean(SelarasHealthIndicator.class).health().getDetails())
+              .containsEntry(
+                  "pool",
+                  Map.of("concurrency", 3, "running", 3, "queues", Set.of("bulk", "login-codes")));
+          jobs.permits.release();
+          jobs.awaitStarted(4);
+          assertThat(jobs.started).containsExactly("bulk", "bulk", "bulk", "urgent");
+          jobs.permits.release(10);
+        });
   }
 
   @Test
@@ -72,26 +70,24 @@ final class WorkerLayoutTest {
     application
         .withPropertyValues(
             "selaras.workers.exclude=bulk", "selaras.workers.queues.login-codes.concurrency=2")
-        .run(
-            context -> {
-              Selaras selaras = context.getBean(Selaras.class);
-              selaras.send("bulk", "bulk");
-              selaras.sendAll("login-codes", Collections.nCopies(3, "urgent"));
-              jobs.awaitStarted(2);
-              jobs.permits.release(3);
-              jobs.awaitStarted(3);
+        .run(context -> {
+          Selaras selaras = context.getBean(Selaras.class);
+          selaras.send("bulk", "bulk");
+          selaras.sendAll("login-codes", Collections.nCopies(3, "urgent"));
+          jobs.awaitStarted(2);
+          jobs.permits.release(3);
+          jobs.awaitStarted(3);
 
-              assertThat(jobs.started).containsOnly("urgent");
-            });
+          assertThat(jobs.started).containsOnly("urgent");
+        });
   }
 
   @Test
   void propertyThatNamesNoWorker_stopsTheStart() {
     application
         .withPropertyValues("selaras.workers.include=bulks")
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .hasStackTraceContaining("selaras.workers.include names bulks"));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .hasStackTraceContaining("selaras.workers.include names bulks"));
   }
 }

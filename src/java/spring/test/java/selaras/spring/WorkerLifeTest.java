@@ -127,41 +127,38 @@ final class WorkerLifeTest {
 
   @Test
   void destroyedBean_getsNoMoreMessages_alsoAfterARestart() {
-    application.run(
-        context -> {
-          var beans = context.getAutowireCapableBeanFactory();
-          Mailer mailer = beans.createBean(Mailer.class);
-          deliver(context, "ann");
-          beans.destroyBean(mailer);
-          context.getSourceApplicationContext().restart();
-          assertNoneIsLeft(context);
-        });
+    application.run(context -> {
+      var beans = context.getAutowireCapableBeanFactory();
+      Mailer mailer = beans.createBean(Mailer.class);
+      deliver(context, "ann");
+      beans.destroyBean(mailer);
+      context.getSourceApplicationContext().restart();
+      assertNoneIsLeft(context);
+    });
   }
 
   @Test
   void secondStart_addsNoWorker() {
     application
         .withBean(Mailer.class)
-        .run(
-            context -> {
-              context.getBean(WorkerMethods.class).start();
-              context.getBean(WorkerMethods.class).stop();
-              assertNoneIsLeft(context);
-            });
+        .run(context -> {
+          context.getBean(WorkerMethods.class).start();
+          context.getBean(WorkerMethods.class).stop();
+          assertNoneIsLeft(context);
+        });
   }
 
   @Test
   void closeOfAChildContext_leavesTheWorkersRunning() {
     application
         .withBean(Mailer.class)
-        .run(
-            context -> {
-              try (var child = new AnnotationConfigApplicationContext()) {
-                child.setParent(context.getSourceApplicationContext());
-                child.refresh();
-              }
-              deliver(context, "ann");
-            });
+        .run(context -> {
+          try (var child = new AnnotationConfigApplicationContext()) {
+            child.setParent(context.getSourceApplicationContext());
+            child.refresh();
+          }
+          deliver(context, "ann");
+        });
   }
 
   /** Has the default phase, which is the highest. */

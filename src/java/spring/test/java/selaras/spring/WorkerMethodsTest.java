@@ -78,24 +78,22 @@ final class WorkerMethodsTest {
   void method_getsTheMessagesOfItsQueue() {
     application
         .withBean(Mailer.class)
-        .run(
-            context -> {
-              context.getBean(Selaras.class).send("mails", new Mail("ann"));
-              assertThat(context.getBean(Mailer.class).sent.poll(BOUND_SECONDS, TimeUnit.SECONDS))
-                  .isEqualTo(new Mail("ann"));
-            });
+        .run(context -> {
+          context.getBean(Selaras.class).send("mails", new Mail("ann"));
+          assertThat(context.getBean(Mailer.class).sent.poll(BOUND_SECONDS, TimeUnit.SECONDS))
+              .isEqualTo(new Mail("ann"));
+        });
   }
 
   @Test
   void method_ofReceivedMessages_getsTheirIds() {
     application
         .withBean(Ledger.class)
-        .run(
-            context -> {
-              String id = context.getBean(Selaras.class).send("mails", new Mail("ann"));
-              assertThat(context.getBean(Ledger.class).got.poll(BOUND_SECONDS, TimeUnit.SECONDS))
-                  .isEqualTo(new ReceivedMessage<>(new Mail("ann"), id, Optional.empty(), 1));
-            });
+        .run(context -> {
+          String id = context.getBean(Selaras.class).send("mails", new Mail("ann"));
+          assertThat(context.getBean(Ledger.class).got.poll(BOUND_SECONDS, TimeUnit.SECONDS))
+              .isEqualTo(new ReceivedMessage<>(new Mail("ann"), id, Optional.empty(), 1));
+        });
   }
 
   @Test
@@ -104,11 +102,10 @@ final class WorkerMethodsTest {
     mailer.workMillis = 2_500; // longer than the client alone would wait
     application
         .withBean(Mailer.class, () -> mailer)
-        .run(
-            context -> {
-              context.getBean(Selaras.class).send("mails", new Mail("ann"));
-              assertThat(mailer.begun.await(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
-            });
+        .run(context -> {
+          context.getBean(Selaras.class).send("mails", new Mail("ann"));
+          assertThat(mailer.begun.await(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+        });
     assertThat(mailer.sent).containsExactly(new Mail("ann"));
   }
 
@@ -125,11 +122,10 @@ final class WorkerMethodsTest {
     Object send(Mail mail) {
       boolean isFirst = calls.incrementAndGet() == 1;
       return asResult.apply(
-          CompletableFuture.supplyAsync(
-              () -> {
-                Assert.state(!isFirst, "meant to fail");
-                return "sent";
-              }));
+          CompletableFuture.supplyAsync(() -> {
+            Assert.state(!isFirst, "meant to fail");
+            return "sent";
+          }));
     }
   }
 
@@ -149,16 +145,15 @@ final class WorkerMethodsTest {
     Deferred worker = new Deferred(result);
     application
         .withBean(Deferred.class, () -> worker)
-        .run(
-            context -> {
-              Selaras selaras = context.getBean(Selaras.class);
-              selaras.send("mails", new Mail("ann"));
-              Eventually.holds(
-                  "acknowledged", () -> selaras.queue("mails").statistics().acknowledged() == 1);
-              assertThat(worker.calls).hasValue(2);
-              assertThat(selaras.submit("mails", new Mail("bob")).result(String.class, WAIT))
-                  .isEqualTo("sent");
-            });
+        .run(context -> {
+          Selaras selaras = context.getBean(Selaras.class);
+          selaras.send("mails", new Mail("ann"));
+          Eventually.holds(
+              "acknowledged", () -> selaras.queue("mails").statistics().acknowledged() == 1);
+          assertThat(worker.calls).hasValue(2);
+          assertThat(selaras.submit("mails", new Mail("bob")).result(String.class, WAIT))
+              .isEqualTo("sent");
+        });
   }
 
   static class Reporter {
@@ -176,16 +171,15 @@ final class WorkerMethodsTest {
   void method_withAJob_reportsProgress_isCancelled_andReturnsTheResult() {
     application
         .withBean(Reporter.class)
-        .run(
-            context -> {
-              JobHandle endless = context.getBean(Selaras.class).submit("reports", "");
-              JobHandle next = context.getBean(Selaras.class).submit("reports", "ann");
-              Eventually.holds("it reports", () -> endless.status().progress().isPresent());
-              endless.cancel();
+        .run(context -> {
+          JobHandle endless = context.getBean(Selaras.class).submit("reports", "");
+          JobHandle next = context.getBean(Selaras.class).submit("reports", "ann");
+          Eventually.holds("it reports", () -> endless.status().progress().isPresent());
+          endless.cancel();
 
-              assertThat(next.result(Mail.class, WAIT)).isEqualTo(new Mail("ann"));
-              assertThat(endless.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
-            });
+          assertThat(next.result(Mail.class, WAIT)).isEqualTo(new Mail("ann"));
+          assertThat(endless.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
+        });
   }
 
   static class Forgetful {
@@ -198,9 +192,8 @@ final class WorkerMethodsTest {
   void asyncMethodWithoutFuture_stopsTheStart() {
     application
         .withBean(Forgetful.class)
-        .run(
-            context ->
-                assertThat(context).getFailure().rootCause().hasMessageContaining("is @Async"));
+        .run(context ->
+            assertThat(context).getFailure().rootCause().hasMessageContaining("is @Async"));
   }
 
   abstract static class Inbox<T> {
@@ -221,26 +214,24 @@ final class WorkerMethodsTest {
             MailInbox.class,
             MailInbox::new,
             (BeanDefinitionCustomizer) bean -> bean.setLazyInit(true))
-        .run(
-            context -> {
-              context.getBean(Selaras.class).send("mails", List.of(new Mail("ann")));
-              assertThat(Inbox.GOT.poll(BOUND_SECONDS, TimeUnit.SECONDS))
-                  .isEqualTo(List.of(new Mail("ann")));
-            });
+        .run(context -> {
+          context.getBean(Selaras.class).send("mails", List.of(new Mail("ann")));
+          assertThat(Inbox.GOT.poll(BOUND_SECONDS, TimeUnit.SECONDS))
+              .isEqualTo(List.of(new Mail("ann")));
+        });
   }
 
   @Test
   void beanThatIsCreatedAfterTheStart_getsMessages_alsoAfterARestart() {
-    application.run(
-        context -> {
-          Ledger late = context.getAutowireCapableBeanFactory().createBean(Ledger.class);
-          context.getBean(Selaras.class).send("mails", new Mail("ann"));
-          assertThat(late.got.poll(BOUND_SECONDS, TimeUnit.SECONDS)).isNotNull();
-          context.getSourceApplicationContext().stop();
-          context.getSourceApplicationContext().start();
-          context.getBean(Selaras.class).send("mails", new Mail("bob"));
-          assertThat(late.got.poll(4 * BOUND_SECONDS, TimeUnit.SECONDS)).isNotNull();
-        });
+    application.run(context -> {
+      Ledger late = context.getAutowireCapableBeanFactory().createBean(Ledger.class);
+      context.getBean(Selaras.class).send("mails", new Mail("ann"));
+      assertThat(late.got.poll(BOUND_SECONDS, TimeUnit.SECONDS)).isNotNull();
+      context.getSourceApplicationContext().stop();
+      context.getSourceApplicationContext().start();
+      context.getBean(Selaras.class).send("mails", new Mail("bob"));
+      assertThat(late.got.poll(4 * BOUND_SECONDS, TimeUnit.SECONDS)).isNotNull();
+    });
   }
 
   @Test
@@ -255,12 +246,11 @@ final class WorkerMethodsTest {
   void methodThatCannotHandleMessages_stopsTheStart() {
     application
         .withBean(Wrong.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("needs one parameter, the message"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("needs one parameter, the message"));
   }
 
   static class Exporter {
@@ -276,15 +266,14 @@ final class WorkerMethodsTest {
   void method_withATopic_getsTheMessagesThatMatchItsFilter() {
     application
         .withBean(Exporter.class)
-        .run(
-            context -> {
-              Selaras selaras = context.getBean(Selaras.class);
-              selaras.publish(
-                  "mails", new Mail("ann"), SendOptions.defaults().withProperty("country", "ID"));
-              selaras.publish(
-                  "mails", new Mail("bob"), SendOptions.defaults().withProperty("country", "DE"));
-              assertThat(context.getBean(Exporter.class).got.poll(BOUND_SECONDS, TimeUnit.SECONDS))
-                  .isEqualTo(new Mail("bob"));
-            });
+        .run(context -> {
+          Selaras selaras = context.getBean(Selaras.class);
+          selaras.publish(
+              "mails", new Mail("ann"), SendOptions.defaults().withProperty("country", "ID"));
+          selaras.publish(
+              "mails", new Mail("bob"), SendOptions.defaults().withProperty("country", "DE"));
+          assertThat(context.getBean(Exporter.class).got.poll(BOUND_SECONDS, TimeUnit.SECONDS))
+              .isEqualTo(new Mail("bob"));
+        });
   }
 }

@@ -66,21 +66,19 @@ final class WorkerRetriesTest {
     log.setLevel(Level.WARNING);
     log.setFilter(line -> !lines.add(line));
     try {
-      application.run(
-          context -> {
-            var job = context.getBean(Selaras.class).submit(queue, "card");
-            assertThatThrownBy(() -> job.result(String.class, WAIT))
-                .isInstanceOf(JobFailedException.class)
-                .hasMessageContaining(error);
-            // the cluster enforces the time limit too, so the job can fail before its handler ends
-            Predicate<LogRecord> isOfJob = line -> line.getMessage().contains("job " + job.id());
-            Eventually.holds(
-                "logged", WAIT, () -> lines.stream().filter(isOfJob).count() >= attempts);
-            assertThat(lines)
-                .filteredOn(isOfJob)
-                .hasSize(attempts)
-                .allMatch(line -> line.getThrown() != null);
-          });
+      application.run(context -> {
+        var job = context.getBean(Selaras.class).submit(queue, "card");
+        assertThatThrownBy(() -> job.result(String.class, WAIT))
+            .isInstanceOf(JobFailedException.class)
+            .hasMessageContaining(error);
+        // the cluster enforces the time limit too, so the job can fail before its handler ends
+        Predicate<LogRecord> isOfJob = line -> line.getMessage().contains("job " + job.id());
+        Eventually.holds("logged", WAIT, () -> lines.stream().filter(isOfJob).count() >= attempts);
+        assertThat(lines)
+            .filteredOn(isOfJob)
+            .hasSize(attempts)
+            .allMatch(line -> line.getThrown() != null);
+      });
     } finally {
       log.setFilter(null);
       log.setLevel(usual);
@@ -102,10 +100,9 @@ final class WorkerRetriesTest {
 
   @Test
   void scheduledWorker_needsNoParameter() {
-    application.run(
-        context -> {
-          var job = context.getBean(Selaras.class).submit("nightly", 1);
-          assertThat(job.result(String.class, WAIT)).isEqualTo("tidied");
-        });
+    application.run(context -> {
+      var job = context.getBean(Selaras.class).submit("nightly", 1);
+      assertThat(job.result(String.class, WAIT)).isEqualTo("tidied");
+    });
   }
 }

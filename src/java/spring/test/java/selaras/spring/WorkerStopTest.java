@@ -87,11 +87,10 @@ final class WorkerStopTest {
     @QueueWorker(queue = "payouts")
     Future<String> pay(String account) {
       var task =
-          new FutureTask<>(
-              () -> {
-                database.query();
-                return "paid";
-              });
+          new FutureTask<>(() -> {
+            database.query();
+            return "paid";
+          });
       new Thread(task).start();
       return task;
     }
@@ -142,13 +141,12 @@ final class WorkerStopTest {
     JobHandle job = other.submit("payouts", "ann");
     application
         .withBean(Asynchronous.class)
-        .run(
-            context -> {
-              awaitStart();
-              job.cancel();
-              assertThat(job.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
-              assertThat(database.events).containsExactly("began", "stopped");
-            });
+        .run(context -> {
+          awaitStart();
+          job.cancel();
+          assertThat(job.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
+          assertThat(database.events).containsExactly("began", "stopped");
+        });
   }
 
   @ParameterizedTest
@@ -175,24 +173,21 @@ final class WorkerStopTest {
     JobHandle job = other.submit("payouts", "ann");
     application
         .withBean(Submitting.class)
-        .run(
-            context -> {
-              awaitStart();
-              job.cancel();
-              assertThat(job.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
-              Eventually.holds("the work stops", WAIT, () -> database.events.contains("stopped"));
-            });
+        .run(context -> {
+          awaitStart();
+          job.cancel();
+          assertThat(job.await(WAIT).state()).isEqualTo(JobInfo.State.CANCELLED);
+          Eventually.holds("the work stops", WAIT, () -> database.events.contains("stopped"));
+        });
   }
 
   @Test
   void listenerContainer_acceptsTheMessageItHasReceivedWhileStopping() {
     application
         .withBean(Listening.class)
-        .run(
-            context ->
-                assertThat(
-                        context.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
-                    .extracting("acceptMessagesWhileStopping")
-                    .containsExactly(true));
+        .run(context ->
+            assertThat(context.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
+                .extracting("acceptMessagesWhileStopping")
+                .containsExactly(true));
   }
 }

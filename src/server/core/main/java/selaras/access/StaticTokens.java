@@ -57,13 +57,8 @@ public final class StaticTokens implements Tokens {
     book = new RuleBook(rules, roles);
     Stream<String> tokens =
         proofs.values().stream()
-            .map(
-                it ->
-                    it.caller().owner().principal()
-                        + " "
-                        + it.caller().role().word()
-                        + " "
-                        + it.id());
+            .map(it ->
+                it.caller().owner().principal() + " " + it.caller().role().word() + " " + it.id());
     digestOfAll = Sha256.ofSet(Stream.concat(tokens, rules.stream().map(Rule::text)));
   }
 

@@ -84,12 +84,11 @@ public final class TokenSync {
     revocations.mergeShared(shared);
     caughtUp.countDown();
     Map<String, Long> known = revocations.all();
-    known.forEach(
-        (id, expiry) -> {
-          if (!expiry.equals(shared.remove(id))) {
-            board.put(REVOKED, id, expiry.toString());
-          }
-        });
+    known.forEach((id, expiry) -> {
+      if (!expiry.equals(shared.remove(id))) {
+        board.put(REVOKED, id, expiry.toString());
+      }
+    });
     if (!shared.isEmpty() && othersHaveTheSameList()) {
       shared.keySet().forEach(expired -> board.remove(REVOKED, expired));
     }

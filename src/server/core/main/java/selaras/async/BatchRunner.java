@@ -56,13 +56,12 @@ public final class BatchRunner implements Executor, AutoCloseable {
   }
 
   private boolean relieve() {
-    running.forEach(
-        (batch, watched) -> {
-          if (System.nanoTime() - watched.since > blockedAfter.toNanos()) {
-            batch.drain(threads);
-            watched.whenBlocked.run();
-          }
-        });
+    running.forEach((batch, watched) -> {
+      if (System.nanoTime() - watched.since > blockedAfter.toNanos()) {
+        batch.drain(threads);
+        watched.whenBlocked.run();
+      }
+    });
     return !running.isEmpty();
   }
 

@@ -55,14 +55,12 @@ public final class Piggyback {
   /** Begins a send, followed by the held calls, in one round trip. */
   public <T> CompletableFuture<T> carry(Supplier<CompletableFuture<T>> send) {
     long now = nanos.getAsLong();
-    return CallBatch.inOneRoundTrip(
-        () -> {
-          CompletableFuture<T> sent = send.get();
-          takeAlong(now).forEach(Runnable::run);
-          return sent.whenComplete(
-              (any, failure) ->
-                  interval = Math.min(2 * (nanos.getAsLong() - now), MAX_INTERVAL.toNanos()));
-        });
+    return CallBatch.inOneRoundTrip(() -> {
+      CompletableFuture<T> sent = send.get();
+      takeAlong(now).forEach(Runnable::run);
+      return sent.whenComplete((any, failure) ->
+          interval = Math.min(2 * (nanos.getAsLong() - now), MAX_INTERVAL.toNanos()));
+    });
   }
 
   /** Begins a call now, or with the next send and on its thread. The call must not block. */

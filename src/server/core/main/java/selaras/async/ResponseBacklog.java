@@ -30,13 +30,12 @@ public final class ResponseBacklog {
   public Executor counting(long length, Executor threads) {
     chars.addAndGet(length);
     return writing ->
-        threads.execute(
-            () -> {
-              try {
-                writing.run();
-              } finally {
-                chars.addAndGet(-length);
-              }
-            });
+        threads.execute(() -> {
+          try {
+            writing.run();
+          } finally {
+            chars.addAndGet(-length);
+          }
+        });
   }
 }

@@ -66,15 +66,14 @@ public final class ClusterBackups {
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("backup-", 1).factory())) {
       for (StoreSnapshot snapshot : snapshots) {
-        readers.execute(
-            () -> {
-              try {
-                snapshot.copyTo(writer);
-              } catch (IOException | RuntimeException | Error e) {
-                failure.compareAndSet(null, e);
-                snapshots.forEach(StoreSnapshot::close);
-              }
-            });
+        readers.execute(() -> {
+          try {
+            snapshot.copyTo(writer);
+          } catch (IOException | RuntimeException | Error e) {
+            failure.compareAndSet(null, e);
+            snapshots.forEach(StoreSnapshot::close);
+          }
+        });
       }
     }
     return Optional.ofNullable(failure.get());

@@ -59,17 +59,16 @@ public final class PageRestore {
    */
   public void restoreAll(RestoreFile file, KeyChunk.Sink keys) throws IOException {
     var progress = new Progress();
-    file.copyTo(
-        chunk -> {
-          if (chunk.type() == KeyChunk.Type.PAGE) {
-            PageName name = new PageName(chunk.key()).in(catalogId.get());
-            progress.step(name, () -> writeUnlessStored(chunk, name));
-          } else {
-            progress.count(chunk);
-            OptionalInt first = BackupScope.firstPageNameIn(chunk);
-            keys.accept(first.isEmpty() ? chunk : renamed(chunk, first.getAsInt()));
-          }
-        });
+    file.copyTo(chunk -> {
+      if (chunk.type() == KeyChunk.Type.PAGE) {
+        PageName name = new PageName(chunk.key()).in(catalogId.get());
+        progress.step(name, () -> writeUnlessStored(chunk, name));
+      } else {
+        progress.count(chunk);
+        OptionalInt first = BackupScope.firstPageNameIn(chunk);
+        keys.accept(first.isEmpty() ? chunk : renamed(chunk, first.getAsInt()));
+      }
+    });
     progress.end();
   }
 
@@ -84,19 +83,18 @@ public final class PageRestore {
       return;
     }
     var progress = new Progress();
-    file.copyTo(
-        chunk -> {
-          if (chunk.type() != KeyChunk.Type.PAGE) {
-            progress.count(chunk);
-            return;
-          }
-          PageName name = present.get(new PageName(chunk.key()).in(ANY_CATALOG));
-          if (name == null) {
-            progress.pass();
-          } else {
-            progress.step(name, () -> writeUnlessReadable(chunk, name));
-          }
-        });
+    file.copyTo(chunk -> {
+      if (chunk.type() != KeyChunk.Type.PAGE) {
+        progress.count(chunk);
+        return;
+      }
+      PageName name = present.get(new PageName(chunk.key()).in(ANY_CATALOG));
+      if (name == null) {
+        progress.pass();
+      } else {
+        progress.step(name, () -> writeUnlessReadable(chunk, name));
+      }
+    });
     progress.end();
   }
 

@@ -66,14 +66,13 @@ public final class PagedSnapshots implements StoreSnapshot.Source {
     @Override
     public void copyTo(KeyChunk.Sink sink) throws IOException {
       List<PageName> names = new ArrayList<>();
-      snapshot.copyTo(
-          chunk -> {
-            keepPagesIfDue();
-            for (int i = 1; BackupScope.namesPages(chunk) && i < chunk.words().size(); i += 2) {
-              names.add(new PageName(new String(chunk.words().get(i), US_ASCII)));
-            }
-            sink.accept(chunk);
-          });
+      snapshot.copyTo(chunk -> {
+        keepPagesIfDue();
+        for (int i = 1; BackupScope.namesPages(chunk) && i < chunk.words().size(); i += 2) {
+          names.add(new PageName(new String(chunk.words().get(i), US_ASCII)));
+        }
+        sink.accept(chunk);
+      });
       for (int i = 0; i < names.size(); i++) {
         PageName name = names.get(i);
         // a store that is set up wrongly fails at the first page, and the caller learns it at once

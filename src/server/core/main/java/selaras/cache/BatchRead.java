@@ -43,11 +43,10 @@ final class BatchRead {
     }
     int many = Math.min(most, keys.size());
     return part.apply(keys.subList(0, many))
-        .thenCompose(
-            found -> {
-              found.forEach(this::keep);
-              return next(keys.subList(many, keys.size()), Math.min(2 * most, MOST));
-            });
+        .thenCompose(found -> {
+          found.forEach(this::keep);
+          return next(keys.subList(many, keys.size()), Math.min(2 * most, MOST));
+        });
   }
 
   private void keep(String key, ReadOutcome outcome) {

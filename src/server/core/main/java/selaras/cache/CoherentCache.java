@@ -134,24 +134,22 @@ public final class CoherentCache {
     keys.forEach(key -> outcomes.put(key, hit(key)));
     List<String> missing = keys.stream().filter(key -> outcomes.get(key) == null).toList();
     return together(missing, fills.read(missing))
-        .thenApply(
-            loaded -> {
-              outcomes.putAll(loaded);
-              return outcomes;
-            });
+        .thenApply(loaded -> {
+          outcomes.putAll(loaded);
+          return outcomes;
+        });
   }
 
   private static CompletableFuture<Map<String, ReadOutcome>> together(
       List<String> keys, List<CompletableFuture<ReadOutcome>> reads) {
     return Futures.all(reads)
-        .thenApply(
-            all -> {
-              Map<String, ReadOutcome> outcomes = new LinkedHashMap<>();
-              for (int i = 0; i < keys.size(); i++) {
-                outcomes.put(keys.get(i), all.get(i));
-              }
-              return outcomes;
-            });
+        .thenApply(all -> {
+          Map<String, ReadOutcome> outcomes = new LinkedHashMap<>();
+          for (int i = 0; i < keys.size(); i++) {
+            outcomes.put(keys.get(i), all.get(i));
+          }
+          return outcomes;
+        });
   }
 
   /**
@@ -162,12 +160,11 @@ public final class CoherentCache {
   public CompletableFuture<ReadOutcome> get(String key, Fence fence) {
     return origin
         .show(key, fence)
-        .thenCompose(
-            newest ->
-                newest.isPresent()
-                    ? CompletableFuture.completedFuture(
-                        new ReadOutcome.StaleFence(fence, newest.getAsLong()))
-                    : getStrictly(key));
+        .thenCompose(newest ->
+            newest.isPresent()
+                ? CompletableFuture.completedFuture(
+                    new ReadOutcome.StaleFence(fence, newest.getAsLong()))
+                : getStrictly(key));
   }
 
   public CompletableFuture<WriteOutcome> put(Put put) {

@@ -33,11 +33,10 @@ final class Counters {
   /** Returns the number of transitions by old state, then by new state. */
   Map<Mesi, Map<Mesi, Long>> transitions() {
     Map<Mesi, Map<Mesi, Long>> all = new EnumMap<>(Mesi.class);
-    transitions.forEach(
-        (from, row) -> {
-          all.put(from, new EnumMap<>(Mesi.class));
-          row.forEach((to, count) -> all.get(from).put(to, count.sum()));
-        });
+    transitions.forEach((from, row) -> {
+      all.put(from, new EnumMap<>(Mesi.class));
+      row.forEach((to, count) -> all.get(from).put(to, count.sum()));
+    });
     return all;
   }
 }

@@ -92,13 +92,12 @@ final class Fills {
     }
     try {
       var loads = origin.read(fills.stream().map(Fill::reading).toList()).iterator();
-      fills.forEach(
-          fill ->
-              copies
-                  .rest()
-                  .endBefore(loads.next())
-                  .thenApply(loaded -> outcome(fill, loaded))
-                  .whenComplete((outcome, failure) -> end(fill, outcome, failure)));
+      fills.forEach(fill ->
+          copies
+              .rest()
+              .endBefore(loads.next())
+              .thenApply(loaded -> outcome(fill, loaded))
+              .whenComplete((outcome, failure) -> end(fill, outcome, failure)));
     } catch (RuntimeException | Error e) {
       fills.forEach(fill -> end(fill, null, e));
     }

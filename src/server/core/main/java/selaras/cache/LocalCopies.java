@@ -351,9 +351,8 @@ class LocalCopies implements Invalidations {
       // without a connection there are no copies, and no response of a call in flight is stored
       return;
     }
-    missed.forEach(
-        (partition, sequence) ->
-            stripes.forEach(partition, ticket -> ticket.recordChange(sequence)));
+    missed.forEach((partition, sequence) ->
+        stripes.forEach(partition, ticket -> ticket.recordChange(sequence)));
     var dropped = copies.removeIf((key, copy) -> copy.sequence() < requiredSequence(missed, key));
     dropped.forEach(this::removeFromDirectory);
     missed.keySet().forEach(watches::partitionChanged);
@@ -438,11 +437,10 @@ class LocalCopies implements Invalidations {
     counters.transition(before == null ? Mesi.I : before.state(), copy.state());
     copies
         .put(key, copy)
-        .ifPresent(
-            evicted -> {
-              counters.evictions.increment();
-              removeFromDirectory(evicted);
-            });
+        .ifPresent(evicted -> {
+          counters.evictions.increment();
+          removeFromDirectory(evicted);
+        });
     return copy;
   }
 

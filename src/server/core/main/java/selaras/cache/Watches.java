@@ -273,9 +273,8 @@ public final class Watches {
       watch
           .lastNotice(matters)
           .filter(notice -> notice.leaseEnd() - now > 0)
-          .ifPresent(
-              notice ->
-                  waits.add(limited(watch.whenAcknowledged(notice), notice.leaseEnd() - now)));
+          .ifPresent(notice ->
+              waits.add(limited(watch.whenAcknowledged(notice), notice.leaseEnd() - now)));
     }
     return CompletableFuture.allOf(waits.toArray(CompletableFuture[]::new));
   }

@@ -25,14 +25,13 @@ record Writes(LocalCopies copies, Origin origin) {
     return copies
         .rest()
         .endBefore(Futures.begun(call))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                end(ticket, answer, put);
-              } else {
-                copies.ended(ticket); // if it was carried out, its message still arrives
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure == null) {
+            end(ticket, answer, put);
+          } else {
+            copies.ended(ticket); // if it was carried out, its message still arrives
+          }
+        });
   }
 
   private void end(Ticket ticket, Answer answer, Optional<Put> put) {

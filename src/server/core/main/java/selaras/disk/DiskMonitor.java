@@ -108,11 +108,10 @@ public final class DiskMonitor implements AutoCloseable {
   /** Returns this node's sync times, with one line for each disk and one for its peaks. */
   public String report() {
     var text = new StringBuilder(isAtRest() ? AT_REST : "");
-    disks.forEach(
-        (use, disk) -> {
-          disk.probe.times().ifPresent(it -> text.append(use + " " + it.text() + "\n"));
-          disk.probe.peaks().ifPresent(it -> text.append(use + PEAKS + it.text() + "\n"));
-        });
+    disks.forEach((use, disk) -> {
+      disk.probe.times().ifPresent(it -> text.append(use + " " + it.text() + "\n"));
+      disk.probe.peaks().ifPresent(it -> text.append(use + PEAKS + it.text() + "\n"));
+    });
     return text.toString();
   }
 
@@ -120,11 +119,10 @@ public final class DiskMonitor implements AutoCloseable {
     if (!report.contains(AT_REST)) {
       alertedAt = System.nanoTime();
     }
-    disks.forEach(
-        (use, disk) ->
-            find(report, use + " ")
-                .ifPresent(
-                    times -> disk.vote.heard(member, times, find(report, use + PEAKS), askedAt)));
+    disks.forEach((use, disk) ->
+        find(report, use + " ")
+            .ifPresent(
+                times -> disk.vote.heard(member, times, find(report, use + PEAKS), askedAt)));
   }
 
   private static Optional<SyncTimes> find(String report, String label) {
@@ -141,13 +139,12 @@ public final class DiskMonitor implements AutoCloseable {
     List<NodeId> ids = all.stream().map(Peer::id).toList();
     hasPeers = all.size() > 1;
     heard(self, report(), now);
-    disks.forEach(
-        (use, disk) -> {
-          DiskVerdict next = disk.vote.decide(ids, disk.role.holder(), System.nanoTime());
-          logChange(use, next.slow().contains(self));
-          verdicts.put(use, next);
-          disk.role.disksCompared(next);
-        });
+    disks.forEach((use, disk) -> {
+      DiskVerdict next = disk.vote.decide(ids, disk.role.holder(), System.nanoTime());
+      logChange(use, next.slow().contains(self));
+      verdicts.put(use, next);
+      disk.role.disksCompared(next);
+    });
     exchange.ask(
         all.stream().filter(it -> !it.id().equals(self)).toList(),
         (member, report) -> heard(member, report, now));

@@ -136,12 +136,10 @@ public final class JobWaits implements AutoCloseable {
     }
     Wait wait = new Wait(name);
     waits.compute(name, (any, others) -> wait.addTo(others));
-    wait.outcome.whenComplete(
-        (outcome, failure) -> {
-          waits.computeIfPresent(
-              name, (any, all) -> all.remove(wait) && all.isEmpty() ? null : all);
-          places.giveBack(caller);
-        });
+    wait.outcome.whenComplete((outcome, failure) -> {
+      waits.computeIfPresent(name, (any, all) -> all.remove(wait) && all.isEmpty() ? null : all);
+      places.giveBack(caller);
+    });
     wait.begin(time);
     endOfWait.thenRun(wait::readLast);
     return wait.outcome;

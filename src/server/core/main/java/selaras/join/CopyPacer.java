@@ -94,11 +94,10 @@ public final class CopyPacer {
     waitingForPager.values().removeIf(it -> System.nanoTime() - it.at > MAX_BLOCKING.toNanos());
     while (isPagerBehind(master) && System.nanoTime() - deadline < 0) {
       Thread.sleep(BETWEEN_CHECKS);
-      waitingForPager.replaceAll(
-          (partition, it) ->
-              masterOf.apply(partition).equals(master)
-                  ? new Copied(unpagedBytes.applyAsLong(partition), it.at)
-                  : it);
+      waitingForPager.replaceAll((partition, it) ->
+          masterOf.apply(partition).equals(master)
+              ? new Copied(unpagedBytes.applyAsLong(partition), it.at)
+              : it);
       waitingForPager.values().removeIf(it -> it.bytes < MIN_BYTES);
     }
     return !isPagerBehind(master);

@@ -46,11 +46,10 @@ final class HolderWaitLimit {
                     ? new LockOutcome.OverLimit("waits of one holder", MOST)
                     : new LockOutcome.OverLimit(
                         "waits of one holder for one resource", MOST_ALIKE));
-    outcome.whenComplete(
-        (any, failure) -> {
-          end(holderId);
-          end(alike);
-        });
+    outcome.whenComplete((any, failure) -> {
+      end(holderId);
+      end(alike);
+    });
     return outcome;
   }
 

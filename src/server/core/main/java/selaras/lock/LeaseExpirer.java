@@ -59,11 +59,10 @@ public final class LeaseExpirer implements AutoCloseable {
   public void start() {
     var checks = background.standby(Task.LEASE_EXPIRY, this::checkAndGoOn);
     var lookAhead = background.standby(Task.LEASE_LOOKAHEAD, () -> lookAhead(checks));
-    locks.whenChanged(
-        () -> {
-          checks.wake();
-          lookAhead.wake();
-        });
+    locks.whenChanged(() -> {
+      checks.wake();
+      lookAhead.wake();
+    });
     checks.wake();
     lookAhead.wake();
     background.repeat(Task.ABANDONED_WAITS, abandonedWaits::removeAbandoned);

@@ -201,23 +201,20 @@ public final class LockMirror implements AutoCloseable {
   }
 
   private MirrorStore.Page page(List<String> names) {
-    return locks.look(
-        views -> {
-          List<ResourceView> inUse = new ArrayList<>();
-          List<String> free = new ArrayList<>();
-          for (String name : names) {
-            Optional<ResourceView> view = views.resource(name);
-            view.ifPresentOrElse(inUse::add, () -> free.add(name));
-          }
-          return new MirrorStore.Page(locks.now(), inUse, free);
-        });
+    return locks.look(views -> {
+      List<ResourceView> inUse = new ArrayList<>();
+      List<String> free = new ArrayList<>();
+      for (String name : names) {
+        Optional<ResourceView> view = views.resource(name);
+        view.ifPresentOrElse(inUse::add, () -> free.add(name));
+      }
+      return new MirrorStore.Page(locks.now(), inUse, free);
+    });
   }
 
   private MirrorStore.Page pageAfter(String name) {
-    return locks.look(
-        views ->
-            new MirrorStore.Page(
-                locks.now(), views.resources("", name, PAGE).resources(), List.of()));
+    return locks.look(views ->
+        new MirrorStore.Page(locks.now(), views.resources("", name, PAGE).resources(), List.of()));
   }
 
   /** Removes and returns the delayed resources that were read longest ago, at most one page. */

@@ -145,11 +145,10 @@ final class LockWait {
       return Long.MAX_VALUE;
     }
     long tookMillis = (System.nanoTime() - sentNanos) / 1_000_000;
-    return locks.queryLocally(
-        views -> {
-          long spent = granted.leaseMillis() - views.leaseLeft(granted.lockId());
-          return tookMillis - (views.now() - wait.since().join()) + spent;
-        });
+    return locks.queryLocally(views -> {
+      long spent = granted.leaseMillis() - views.leaseLeft(granted.lockId());
+      return tookMillis - (views.now() - wait.since().join()) + spent;
+    });
   }
 
   /** Sets the lock id under which the request waits, and returns whether the caller is gone. */
@@ -165,21 +164,19 @@ final class LockWait {
   private void withdraw(String lockId) {
     locks
         .submit(new LockCommand.Withdraw(lockId, command.lockId()))
-        .exceptionally(
-            failure -> {
-              givenUp.completeExceptionally(failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          givenUp.completeExceptionally(failure);
+          return null;
+        });
   }
 
   private CompletableFuture<LockOutcome> endOrTimeout(PendingGrants.Wait wait) {
     return CompletableFuture.anyOf(wait.end(), wait.nodeStops(), givenUp)
         .orTimeout(command.terms().waitMillis() + SLACK.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof ConsensusException known
-                    ? CompletableFuture.failedFuture(known)
-                    : unknown("the result of the wait did not arrive"))
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof ConsensusException known
+                ? CompletableFuture.failedFuture(known)
+                : unknown("the result of the wait did not arrive"))
         .thenCompose(first -> wait.end().isDone() ? wait.end().copy() : endOnNodeStop(wait));
   }
 
@@ -202,11 +199,10 @@ final class LockWait {
     return locks
         .submit(new LockCommand.Withdraw(queuedLockId(), command.lockId()))
         .exceptionallyCompose(failure -> stopped("the call may still wait for a moment", true))
-        .thenCompose(
-            left ->
-                left instanceof LockOutcome.Done
-                    ? stopped("no longer waiting", false)
-                    : wait.end().copy());
+        .thenCompose(left ->
+            left instanceof LockOutcome.Done
+                ? stopped("no longer waiting", false)
+                : wait.end().copy());
   }
 
   private synchronized String queuedLockId() {

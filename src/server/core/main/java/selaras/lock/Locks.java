@@ -194,14 +194,13 @@ public final class Locks {
    */
   private CompletableFuture<LockOutcome> submitForHolder(LockCommand command) {
     return submit(command)
-        .thenCompose(
-            outcome ->
-                outcome instanceof LockOutcome.OverLimit over
-                        && over.what().equals(LockOutcome.OverLimit.REQUESTS)
-                    ? room.withoutRequestId(command)
-                        .map(this::log)
-                        .orElseGet(() -> CompletableFuture.completedFuture(outcome))
-                    : CompletableFuture.completedFuture(outcome));
+        .thenCompose(outcome ->
+            outcome instanceof LockOutcome.OverLimit over
+                    && over.what().equals(LockOutcome.OverLimit.REQUESTS)
+                ? room.withoutRequestId(command)
+                    .map(this::log)
+                    .orElseGet(() -> CompletableFuture.completedFuture(outcome))
+                : CompletableFuture.completedFuture(outcome));
   }
 
   /** Submits a command to the replicated log, unless the table is full. */

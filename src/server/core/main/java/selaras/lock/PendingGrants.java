@@ -89,14 +89,11 @@ public final class PendingGrants implements LockListener {
    * not learn of grants for now. The callers have to try another node.
    */
   void failWaits() {
-    byLockId.forEach(
-        (lockId, wait) -> {
-          if (wait.stands().isDone()) {
-            fail(
-                lockId,
-                "this node knows no leader; retry at another node with the same request_id");
-          }
-        });
+    byLockId.forEach((lockId, wait) -> {
+      if (wait.stands().isDone()) {
+        fail(lockId, "this node knows no leader; retry at another node with the same request_id");
+      }
+    });
   }
 
   /**
@@ -147,15 +144,14 @@ public final class PendingGrants implements LockListener {
    */
   @Override
   public void restored(long index, LockViews copy) {
-    byLockId.forEach(
-        (lockId, wait) -> {
-          Optional<LockOutcome.Granted> grant = copy.grant(lockId);
-          if (grant.isPresent()) {
-            complete(lockId, grant.get());
-          } else if (wait.stands().isDone() && !copy.isWaiting(lockId)) {
-            fail(lockId, "the wait ended while this node was behind");
-          }
-        });
+    byLockId.forEach((lockId, wait) -> {
+      Optional<LockOutcome.Granted> grant = copy.grant(lockId);
+      if (grant.isPresent()) {
+        complete(lockId, grant.get());
+      } else if (wait.stands().isDone() && !copy.isWaiting(lockId)) {
+        fail(lockId, "the wait ended while this node was behind");
+      }
+    });
   }
 
   private void complete(String lockId, LockOutcome outcome) {

@@ -112,14 +112,13 @@ public final class TableRoom {
     }
     Usage has = copy.usageOf(owner.principal());
     return overMemory(owner, has, command.requestId())
-        .or(
-            () ->
-                switch (command) {
-                  case LockCommand.Acquire acquire -> overLocks(owner, has, acquire);
-                  case LockCommand.OpenSession open ->
-                      over(owner, "sessions", has.sessions(), limits.sessions());
-                  default -> Optional.empty();
-                })
+        .or(() ->
+            switch (command) {
+              case LockCommand.Acquire acquire -> overLocks(owner, has, acquire);
+              case LockCommand.OpenSession open ->
+                  over(owner, "sessions", has.sessions(), limits.sessions());
+              default -> Optional.empty();
+            })
         .filter(any -> copy.look(views -> takesRoom(views, command)));
   }
 
@@ -130,23 +129,21 @@ public final class TableRoom {
 
   private Optional<LimitReached> overLocks(Owner owner, Usage has, LockCommand.Acquire command) {
     return over(owner, "locks", has.locks(), limits.locks())
-        .or(
-            () ->
-                command.terms().waitMillis() == 0
-                    ? Optional.empty()
-                    : over(owner, "waiters", has.waiters(), limits.waitersPerResource())
-                        .filter(any -> !copy.look(views -> views.areFree(command.wants()))));
+        .or(() ->
+            command.terms().waitMillis() == 0
+                ? Optional.empty()
+                : over(owner, "waiters", has.waiters(), limits.waitersPerResource())
+                    .filter(any -> !copy.look(views -> views.areFree(command.wants()))));
   }
 
   /** Checks the bytes in the table, and the remembered requests if this one adds to them. */
   private Optional<LimitReached> overMemory(Owner owner, Usage has, String requestId) {
     return over(owner, "bytes in the lock table", has.bytes(), mostBytes)
-        .or(
-            () ->
-                requestId.isEmpty()
-                    ? Optional.empty()
-                    : over(owner, LockOutcome.OverLimit.REQUESTS, has.requests(), limits.requests())
-                        .filter(any -> !copy.look(views -> views.hasEntryFor(requestId))));
+        .or(() ->
+            requestId.isEmpty()
+                ? Optional.empty()
+                : over(owner, LockOutcome.OverLimit.REQUESTS, has.requests(), limits.requests())
+                    .filter(any -> !copy.look(views -> views.hasEntryFor(requestId))));
   }
 
   private Optional<LimitReached> over(Owner owner, String what, long has, long room) {

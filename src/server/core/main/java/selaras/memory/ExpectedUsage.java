@@ -61,11 +61,10 @@ final class ExpectedUsage {
 
   @SuppressWarnings("ReferenceEquality") // a new reading may have the same figures
   private Estimate current() {
-    return latest.updateAndGet(
-        former -> {
-          List<MasterUsage> reading = readings.get();
-          return reading == former.reading ? former : estimateOf(reading);
-        });
+    return latest.updateAndGet(former -> {
+      List<MasterUsage> reading = readings.get();
+      return reading == former.reading ? former : estimateOf(reading);
+    });
   }
 
   private static Estimate estimateOf(List<MasterUsage> reading) {

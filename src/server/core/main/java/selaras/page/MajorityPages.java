@@ -149,11 +149,10 @@ public final class MajorityPages implements PageStore {
       if (!room.tryAcquire(MAX_READ_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new IOException("it has not finished earlier reads");
       }
-      threads.execute(
-          () -> {
-            read.run();
-            room.release();
-          });
+      threads.execute(() -> {
+        read.run();
+        room.release();
+      });
       return read.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());

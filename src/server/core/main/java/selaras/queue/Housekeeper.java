@@ -104,11 +104,10 @@ public final class Housekeeper implements AutoCloseable {
     Set<String> partitioned = new HashSet<>();
     known.stream().filter(it -> it.index() > 0).forEach(it -> partitioned.add(it.queue()));
     return known.stream()
-        .filter(
-            it -> {
-              Long at = times.get(new Partition(it.queue(), 0));
-              return at != null && (at - since >= 0 || partitioned.contains(it.queue()));
-            })
+        .filter(it -> {
+          Long at = times.get(new Partition(it.queue(), 0));
+          return at != null && (at - since >= 0 || partitioned.contains(it.queue()));
+        })
         .toList();
   }
 

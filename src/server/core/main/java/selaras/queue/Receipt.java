@@ -34,12 +34,9 @@ public record Receipt(MessageId messageId, int delivery, String token) {
       return Optional.empty();
     }
     return MessageId.parse(text.substring(0, deliveryAt - 1))
-        .map(
-            id ->
-                new Receipt(
-                    id,
-                    Integer.parseInt(text, deliveryAt, tokenAt - 1, 10),
-                    text.substring(tokenAt)));
+        .map(id ->
+            new Receipt(
+                id, Integer.parseInt(text, deliveryAt, tokenAt - 1, 10), text.substring(tokenAt)));
   }
 
   @Override

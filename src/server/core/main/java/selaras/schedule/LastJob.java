@@ -32,15 +32,14 @@ public record LastJob(
   }
 
   LastJob updatedFrom(Optional<Job> job) {
-    return job.map(
-            it ->
-                new LastJob(
-                    queue,
-                    id,
-                    it.state().word(),
-                    it.status().reason(),
-                    truncated(it.status().error()),
-                    it.times().ended()))
+    return job.map(it ->
+            new LastJob(
+                queue,
+                id,
+                it.state().word(),
+                it.status().reason(),
+                truncated(it.status().error()),
+                it.times().ended()))
         .orElse(new LastJob(queue, id, UNKNOWN, "", "", 0));
   }
 

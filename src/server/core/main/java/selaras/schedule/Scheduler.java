@@ -163,24 +163,22 @@ public final class Scheduler implements AutoCloseable {
     Produce command = schedule.produce(due.time(), schedule.state().requestId(due.time()), job);
     return outlet
         .sendOnce(schedule.definition().destination().queue(), command)
-        .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case ProduceOutcome.Produced it ->
-                      moved(schedule, onward.withSent(due.time(), it.messageId(), job));
-                  case ProduceOutcome.Duplicate it ->
-                      moved(
-                          schedule,
-                          joinsAnother(it, job)
-                              ? onward.withSkipped(due.time())
-                              : onward.withSent(due.time(), it.messageId(), job));
-                  default -> refused(schedule, describe(outcome));
-                })
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof RequestSupersededException
-                    ? CompletableFuture.completedFuture(moved(schedule, onward))
-                    : CompletableFuture.failedFuture(failure));
+        .thenApply(outcome ->
+            switch (outcome) {
+              case ProduceOutcome.Produced it ->
+                  moved(schedule, onward.withSent(due.time(), it.messageId(), job));
+              case ProduceOutcome.Duplicate it ->
+                  moved(
+                      schedule,
+                      joinsAnother(it, job)
+                          ? onward.withSkipped(due.time())
+                          : onward.withSent(due.time(), it.messageId(), job));
+              default -> refused(schedule, describe(outcome));
+            })
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof RequestSupersededException
+                ? CompletableFuture.completedFuture(moved(schedule, onward))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static boolean joinsAnother(ProduceOutcome.Duplicate outcome, Optional<LastJob> job) {

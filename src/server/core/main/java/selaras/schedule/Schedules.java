@@ -158,11 +158,10 @@ public final class Schedules {
     }
     return Futures.begun(() -> outlet.readJob(open.get().name()))
         .thenApply(job -> schedule.with(schedule.state().withLastJob(open.get().updatedFrom(job))))
-        .exceptionally(
-            failure -> {
-              LOG.log(Level.DEBUG, "cannot read the latest job of " + schedule.name(), failure);
-              return schedule;
-            });
+        .exceptionally(failure -> {
+          LOG.log(Level.DEBUG, "cannot read the latest job of " + schedule.name(), failure);
+          return schedule;
+        });
   }
 
   /** Returns by how much each schedule is late. */

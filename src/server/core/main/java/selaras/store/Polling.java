@@ -14,11 +14,10 @@ public final class Polling {
 
   /** Marks the calls that this thread begins in the action. */
   public static void run(Runnable action) {
-    get(
-        () -> {
-          action.run();
-          return true;
-        });
+    get(() -> {
+      action.run();
+      return true;
+    });
   }
 
   public static <T> T get(Supplier<T> action) {

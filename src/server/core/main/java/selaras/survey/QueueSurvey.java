@@ -48,11 +48,10 @@ public record QueueSurvey(
             .sorted();
     Stream<String> slow =
         stats.entrySet().stream()
-            .filter(
-                it ->
-                    it.getValue().pacing().isPaused()
-                        || QueueTrouble.hasBacklog(it.getValue())
-                        || !it.getValue().discards().recent().isEmpty())
+            .filter(it ->
+                it.getValue().pacing().isPaused()
+                    || QueueTrouble.hasBacklog(it.getValue())
+                    || !it.getValue().discards().recent().isEmpty())
             .map(Map.Entry::getKey);
     return Stream.of(nearLimit, troubled(), slow, names.stream())
         .flatMap(it -> it)

@@ -48,11 +48,10 @@ public interface CopyRule {
           Selector selector = Selector.of(subscription.filter());
           return published ->
               Optional.of(published.copy())
-                  .filter(
-                      copy ->
-                          selector.matches(
-                              name -> MessageProperty.valueOf(copy.properties(), name),
-                              copy.terms().priority()));
+                  .filter(copy ->
+                      selector.matches(
+                          name -> MessageProperty.valueOf(copy.properties(), name),
+                          copy.terms().priority()));
         };
 
     CopyRule ruleOf(String topic, SubscriptionDefinition subscription);

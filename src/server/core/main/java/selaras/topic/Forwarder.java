@@ -106,12 +106,11 @@ public final class Forwarder {
   /** Forwards some messages to each subscription. Returns whether another round has to follow. */
   public boolean round() {
     long now = clock.getAsLong();
-    pauses.forEach(
-        (id, pause) -> {
-          if (pause.until - now > 0) {
-            unreported.putIfAbsent(id, new Progress(id, Optional.empty(), pause.reason));
-          }
-        });
+    pauses.forEach((id, pause) -> {
+      if (pause.until - now > 0) {
+        unreported.putIfAbsent(id, new Progress(id, Optional.empty(), pause.reason));
+      }
+    });
     List<Pending> pending = nextStep().advance(topic, unreported.values());
     isBehind = pending.stream().anyMatch(it -> !it.isLast() || it.messages().size() > FEW_MESSAGES);
     if (pending.isEmpty()) {
@@ -230,10 +229,8 @@ public final class Forwarder {
         new MessageId(id.partition(), id.sequence(), target.rule().randomOfCopy(id.random()));
     return target
         .copyOf(published)
-        .map(
-            copy ->
-                new TopicCopy(
-                    ofCopy, published.publishedMillis(), copy, target.rule()::defaultDelay));
+        .map(copy ->
+            new TopicCopy(ofCopy, published.publishedMillis(), copy, target.rule()::defaultDelay));
   }
 
   private void store(List<Copies> all) {

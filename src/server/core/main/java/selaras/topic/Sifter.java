@@ -88,12 +88,11 @@ final class Sifter {
    */
   private static List<Position> stuck(Map<Position, Target> all, Set<String> paused) {
     Set<String> queues = new HashSet<>();
-    all.forEach(
-        (position, target) -> {
-          if (paused.contains(position.subscriptionId())) {
-            queues.add(target.queue());
-          }
-        });
+    all.forEach((position, target) -> {
+      if (paused.contains(position.subscriptionId())) {
+        queues.add(target.queue());
+      }
+    });
     return all.keySet().stream()
         .filter(it -> queues.contains(all.get(it).queue()) && !all.get(it).definition().wantsAll())
         .sorted(Comparator.comparing(Position::subscriptionId))

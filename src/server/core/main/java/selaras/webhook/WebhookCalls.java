@@ -69,15 +69,13 @@ final class WebhookCalls {
    */
   CompletableFuture<Void> abandonAll() {
     List<CompletableFuture<?>> handedBack = new ArrayList<>();
-    queues.forEach(
-        (delivery, queue) -> {
-          if (queues.remove(delivery) != null) {
-            var command =
-                new LeaseCommand.HandBack(delivery.receipt().toString(), Optional.empty());
-            handedBack.add(longPolls.trySettle(queue, command));
-            state.leave();
-          }
-        });
+    queues.forEach((delivery, queue) -> {
+      if (queues.remove(delivery) != null) {
+        var command = new LeaseCommand.HandBack(delivery.receipt().toString(), Optional.empty());
+        handedBack.add(longPolls.trySettle(queue, command));
+        state.leave();
+      }
+    });
     return CompletableFuture.allOf(handedBack.toArray(CompletableFuture[]::new));
   }
 }

@@ -93,14 +93,13 @@ public final class WebhookDispatcher implements AutoCloseable {
     }
     senders
         .values()
-        .removeIf(
-            sender -> {
-              boolean over = !mine.contains(sender.webhook());
-              if (over) {
-                sender.close();
-              }
-              return over;
-            });
+        .removeIf(sender -> {
+          boolean over = !mine.contains(sender.webhook());
+          if (over) {
+            sender.close();
+          }
+          return over;
+        });
     for (Webhook webhook : mine) {
       senders.computeIfAbsent(webhook.queue(), queue -> begin(webhook));
     }

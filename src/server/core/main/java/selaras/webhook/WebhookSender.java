@@ -204,11 +204,10 @@ final class WebhookSender implements AutoCloseable {
     Duration pause = recordResult(accepted);
     if (shared.calls().ended(delivery, accepted)) {
       settle(commandFor(delivery, error), SETTLE_ATTEMPTS)
-          .whenComplete(
-              (done, failure) -> {
-                extensions.cancel();
-                shared.calls().messageSettled();
-              });
+          .whenComplete((done, failure) -> {
+            extensions.cancel();
+            shared.calls().messageSettled();
+          });
     }
     if (pause.isZero()) {
       poll();
@@ -248,13 +247,12 @@ final class WebhookSender implements AutoCloseable {
     return shared
         .longPolls()
         .trySettle(webhook.queue(), command)
-        .thenCompose(
-            hasResponded ->
-                hasResponded || attempts == 1
-                    ? CompletableFuture.completedFuture(hasResponded)
-                    : CompletableFuture.supplyAsync(
-                            () -> settle(command, attempts - 1), afterRetryPause())
-                        .thenCompose(Function.identity()));
+        .thenCompose(hasResponded ->
+            hasResponded || attempts == 1
+                ? CompletableFuture.completedFuture(hasResponded)
+                : CompletableFuture.supplyAsync(
+                        () -> settle(command, attempts - 1), afterRetryPause())
+                    .thenCompose(Function.identity()));
   }
 
   private Executor afterRetryPause() {

@@ -55,12 +55,11 @@ final class JobParts {
   void start(Duration interval) {
     parts.workQueue.onNotices(carrier::wake);
     parts.queueNotifications.onJobEnded(waits::ended);
-    parts.queueNotifications.onNotices(
-        partition -> {
-          if (parts.partitionOwners.isOwnedHere(partition)) {
-            carrier.wake(partition);
-          }
-        });
+    parts.queueNotifications.onNotices(partition -> {
+      if (parts.partitionOwners.isOwnedHere(partition)) {
+        carrier.wake(partition);
+      }
+    });
     former.start(interval, parts.partitionOwners::isOwnedHere, parts.background);
   }
 

@@ -191,11 +191,10 @@ public class Node implements ServletContextListener {
     parts.temporaries.start(parts.settings.sweepInterval, parts.background);
     parts.forwarders.start(parts.settings.sweepInterval, lull);
     parts.queueNotifications.onPublished(parts.forwarders::wake);
-    parts.queueNotifications.onGrown(
-        partition -> {
-          parts.store.refreshUsage();
-          parts.pages.pager.noteGrowth(partition);
-        });
+    parts.queueNotifications.onGrown(partition -> {
+      parts.store.refreshUsage();
+      parts.pages.pager.noteGrowth(partition);
+    });
     watchDiscards();
     parts.jobParts.start(parts.settings.sweepInterval);
     parts.queueNotifications.start(parts.dispatcher);
@@ -210,13 +209,12 @@ public class Node implements ServletContextListener {
   /** All nodes hear of a discard, and the owner of its partition logs it. */
   private void watchDiscards() {
     DiscardLog log = new DiscardLog(line -> LOG.log(Level.WARNING, line), System::nanoTime);
-    parts.queueNotifications.onDiscarded(
-        notice -> {
-          parts.missingTopics.note(notice);
-          if (parts.partitionOwners.isOwnedHere(notice.partition())) {
-            log.note(notice);
-          }
-        });
+    parts.queueNotifications.onDiscarded(notice -> {
+      parts.missingTopics.note(notice);
+      if (parts.partitionOwners.isOwnedHere(notice.partition())) {
+        log.note(notice);
+      }
+    });
   }
 
   private void startAccounting() {

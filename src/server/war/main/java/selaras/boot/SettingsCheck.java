@@ -132,11 +132,10 @@ public final class SettingsCheck {
     return valueOf(found.group(2).replaceFirst("^ENV=", ""))
         .or(() -> Optional.ofNullable(found.group(3)).map(text -> replaceExpressions(key, text)))
         .filter(value -> !found.group(4).isEmpty())
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    key
-                        + " has a ${...} that names neither a setting nor a variable;"
-                        + " if it is plain text, put the value in single quotes"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                key
+                    + " has a ${...} that names neither a setting nor a variable;"
+                    + " if it is plain text, put the value in single quotes"));
   }
 }

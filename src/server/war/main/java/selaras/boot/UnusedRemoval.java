@@ -45,11 +45,10 @@ final class UnusedRemoval {
     for (TopicStats topic : parts.topics.list("", Integer.MAX_VALUE)) {
       Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
           .map(TopicStats.Subscribed::definition)
-          .forEach(
-              subscription -> {
-                needed.add(subscription.queue());
-                rules.ruleOf(topic.topic(), subscription).fallbackQueue().ifPresent(needed::add);
-              });
+          .forEach(subscription -> {
+            needed.add(subscription.queue());
+            rules.ruleOf(topic.topic(), subscription).fallbackQueue().ifPresent(needed::add);
+          });
     }
     parts.transactions.list(Optional.empty()).forEach(open -> needed.addAll(open.queues()));
     return needed;

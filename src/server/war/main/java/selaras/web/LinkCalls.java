@@ -53,13 +53,12 @@ class LinkCalls implements CallServer {
         .thenApply(
             result -> new Frame.Reply(id, OK, "", !state.isRunning(), ((JsonAnswer) result).text()))
         .exceptionally(failure -> reply(id, ProblemMapper.problem(failure)))
-        .thenAccept(
-            reply -> {
-              call.endSend();
-              log.answered(call, reply.status());
-              log.accessLine(call, reply::status).run();
-              replies.send(reply, state::leave);
-            });
+        .thenAccept(reply -> {
+          call.endSend();
+          log.answered(call, reply.status());
+          log.accessLine(call, reply::status).run();
+          replies.send(reply, state::leave);
+        });
   }
 
   @Override

@@ -60,11 +60,10 @@ final class SignalHandlerIT {
     public static void main(String[] arguments) {
       Runtime.getRuntime()
           .addShutdownHook(
-              new Thread(
-                  () -> {
-                    System.out.println("hook");
-                    sleep();
-                  }));
+              new Thread(() -> {
+                System.out.println("hook");
+                sleep();
+              }));
       SignalHandler.runOnSignal(() -> {}, Duration.parse(arguments[0]));
       System.out.println("up");
       sleep();

@@ -57,12 +57,11 @@ final class OpenApiTest {
           Operation.of(method).orElseThrow().name(),
           method.getAnnotation(RequiresRole.class).value().word());
     }
-    forEachOperation(
-        (name, operation) ->
-            assertThat(operation.get("description"))
-                .as(name)
-                .asString()
-                .startsWith("For the role " + roles.get(name) + "."));
+    forEachOperation((name, operation) ->
+        assertThat(operation.get("description"))
+            .as(name)
+            .asString()
+            .startsWith("For the role " + roles.get(name) + "."));
   }
 
   @Test
@@ -132,25 +131,24 @@ final class OpenApiTest {
 
   @Test
   void document_ofEachOperation_isComplete() {
-    forEachOperation(
-        (name, operation) -> {
-          assertThat(operation).as(name).containsKeys("summary", "operationId", "tags");
-          assertThat(object(operation, "responses"))
-              .as(name)
-              .containsKeys("200", "401", "403", "default");
-          if (operation.containsKey("requestBody")) {
-            Map<String, Object> json =
-                object(object(object(operation, "requestBody"), "content"), "application/json");
-            assertThat(json).as(name).containsKey("schema");
-            assertThat(object(json, "examples")).as("examples of " + name).isNotEmpty();
-          }
-          Map<String, Object> content = content(object(object(operation, "responses"), "200"));
-          if (content.containsKey("application/json")) {
-            assertThat(object(content, "application/json"))
-                .as("answer of " + name)
-                .containsKeys("schema", "example");
-          }
-        });
+    forEachOperation((name, operation) -> {
+      assertThat(operation).as(name).containsKeys("summary", "operationId", "tags");
+      assertThat(object(operation, "responses"))
+          .as(name)
+          .containsKeys("200", "401", "403", "default");
+      if (operation.containsKey("requestBody")) {
+        Map<String, Object> json =
+            object(object(object(operation, "requestBody"), "content"), "application/json");
+        assertThat(json).as(name).containsKey("schema");
+        assertThat(object(json, "examples")).as("examples of " + name).isNotEmpty();
+      }
+      Map<String, Object> content = content(object(object(operation, "responses"), "200"));
+      if (content.containsKey("application/json")) {
+        assertThat(object(content, "application/json"))
+            .as("answer of " + name)
+            .containsKeys("schema", "example");
+      }
+    });
   }
 
   /**

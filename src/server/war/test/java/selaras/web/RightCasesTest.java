@@ -53,11 +53,10 @@ final class RightCasesTest {
       Map<String, Map<String, Map<String, Object>>> document = new Yaml().load(in);
       document
           .get("paths")
-          .forEach(
-              (path, item) ->
-                  item.keySet().stream()
-                      .filter(member -> !member.equals("parameters"))
-                      .forEach(verb -> routes.add(verb.toUpperCase(Locale.ROOT) + " " + path)));
+          .forEach((path, item) ->
+              item.keySet().stream()
+                  .filter(member -> !member.equals("parameters"))
+                  .forEach(verb -> routes.add(verb.toUpperCase(Locale.ROOT) + " " + path)));
     }
     return routes;
   }

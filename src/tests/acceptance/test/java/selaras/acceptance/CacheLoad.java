@@ -52,18 +52,17 @@ final class CacheLoad {
   /** Checks that every node eventually returns the last acknowledged value of every key. */
   void verify() {
     assertThat(last).hasSizeGreaterThanOrEqualTo(KEYS);
-    last.forEach(
-        (key, written) -> {
-          for (int node : TestCluster.NODES) {
-            Eventually.holds(
-                "node %d shows %s = %s".formatted(node, key, written),
-                () -> {
-                  Answer read = api.get(node, "/cache/" + key).ok();
-                  return read.number("value") == written.value()
-                      && read.number("version") == written.version();
-                });
-          }
-        });
+    last.forEach((key, written) -> {
+      for (int node : TestCluster.NODES) {
+        Eventually.holds(
+            "node %d shows %s = %s".formatted(node, key, written),
+            () -> {
+              Answer read = api.get(node, "/cache/" + key).ok();
+              return read.number("value") == written.value()
+                  && read.number("version") == written.version();
+            });
+      }
+    });
   }
 
   private record Written(long value, long version) {}

@@ -22,7 +22,8 @@ record Calls(Api api) {
         node,
         "/lock",
         """
-        {"resource_id":"%s","lock_type":"%s","holder_id":"%s","ttl_ms":%d}"""
+        {"resource_id":"%s","lock_type":"%s","holder_id":"%s","ttl_ms":%d}\
+        """
             .formatted(resource, type, holder, ttlMillis));
   }
 

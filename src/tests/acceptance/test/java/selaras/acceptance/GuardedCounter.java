@@ -51,7 +51,8 @@ final class GuardedCounter {
         .post(
             "/lock",
             """
-            {"resource_id":"%s","holder_id":"%s","ttl_ms":%d,"wait_ms":10000,"request_id":"%s"}"""
+            {"resource_id":"%s","holder_id":"%s","ttl_ms":%d,"wait_ms":10000,"request_id":"%s"}\
+            """
                 .formatted(lock, fresh("holder"), leaseMillis, fresh("lock")))
         .ok();
   }

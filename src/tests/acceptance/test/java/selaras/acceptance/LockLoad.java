@@ -48,7 +48,8 @@ final class LockLoad {
         client.post(
             "/lock",
             """
-            {"resource_id":"%s","holder_id":"%s","ttl_ms":600000,"wait_ms":1000,"request_id":"%s"}"""
+            {"resource_id":"%s","holder_id":"%s","ttl_ms":600000,"wait_ms":1000,"request_id":"%s"}\
+            """
                 .formatted(resource, holder, fresh("lock")));
     if (answer.status() == 409) {
       assertThat(answer.problem(409).string("title")).isEqualTo("locked by another holder");

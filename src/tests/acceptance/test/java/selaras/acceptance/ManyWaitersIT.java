@@ -71,7 +71,8 @@ final class ManyWaitersIT {
     client.post(
         "/lock",
         """
-        {"resource_id":"%s","holder_id":"waiter-%d","ttl_ms":600000,"wait_ms":600000}"""
+        {"resource_id":"%s","holder_id":"waiter-%d","ttl_ms":600000,"wait_ms":600000}\
+        """
             .formatted(resource, number));
   }
 

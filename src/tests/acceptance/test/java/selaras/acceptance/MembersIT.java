@@ -63,12 +63,11 @@ class MembersIT {
   /** Adds a node. The clients send fewer requests until the node is live. */
   private void add(int node, Load load) {
     CompletableFuture<Void> added = CompletableFuture.runAsync(() -> cluster.add(node));
-    load.withLightLoad(
-        () ->
-            Eventually.holds(
-                "node-" + node + " lives",
-                Duration.ofMinutes(10),
-                () -> added.isDone() || cluster.isLive(node)));
+    load.withLightLoad(() ->
+        Eventually.holds(
+            "node-" + node + " lives",
+            Duration.ofMinutes(10),
+            () -> added.isDone() || cluster.isLive(node)));
     added.join();
   }
 

@@ -95,7 +95,8 @@ class PartitionIT {
   private Answer waitAtOldLeader() {
     String body =
         """
-        {"resource_id":"%s","holder_id":"waiter","wait_ms":60000}""";
+        {"resource_id":"%s","holder_id":"waiter","wait_ms":60000}\
+        """;
     return cluster.api(Duration.ofSeconds(30)).post(old, "/lock", body.formatted(held));
   }
 

@@ -102,7 +102,8 @@ class RollingRestartIT {
     for (int node : ScriptedCluster.NODES) {
       String body =
           """
-          {"resource_id":"%s","holder_id":"waiter%d","wait_ms":%d,"request_id":"%s"}"""
+          {"resource_id":"%s","holder_id":"waiter%d","wait_ms":%d,"request_id":"%s"}\
+          """
               .formatted(resource, node, WAIT.toMillis(), fresh("wait"));
       waiters.add(callWithLongTimeout(node, client -> client.post("/lock", body)));
       Eventually.holds(

@@ -74,13 +74,11 @@ record ShownLocks(ScriptedCluster cluster) {
 
   private static JsonObject withoutChangingMembers(JsonObject object) {
     JsonObjectBuilder kept = Json.createObjectBuilder();
-    object.forEach(
-        (name, value) -> {
-          if (!CHANGING_MEMBERS.contains(name)) {
-            kept.add(
-                name, value instanceof JsonArray array ? withoutChangingMembers(array) : value);
-          }
-        });
+    object.forEach((name, value) -> {
+      if (!CHANGING_MEMBERS.contains(name)) {
+        kept.add(name, value instanceof JsonArray array ? withoutChangingMembers(array) : value);
+      }
+    });
     return kept.build();
   }
 

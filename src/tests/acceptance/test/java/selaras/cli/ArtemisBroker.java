@@ -101,12 +101,11 @@ final class ArtemisBroker {
             + url;
     String jars =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(
-                jar -> {
-                  String name = Path.of(jar).getFileName().toString();
-                  return CLIENT_JAR.matcher(name).matches()
-                      || (!usesJavax && name.startsWith("artemis-jakarta-client"));
-                })
+            .filter(jar -> {
+              String name = Path.of(jar).getFileName().toString();
+              return CLIENT_JAR.matcher(name).matches()
+                  || (!usesJavax && name.startsWith("artemis-jakarta-client"));
+            })
             .collect(Collectors.joining(","));
     return List.of(
         "--jndi",

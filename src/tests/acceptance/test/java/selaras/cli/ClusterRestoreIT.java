@@ -86,12 +86,11 @@ final class ClusterRestoreIT {
     AtomicBoolean isSaved = new AtomicBoolean();
     moveOne(api);
     var mover =
-        CompletableFuture.runAsync(
-            () -> {
-              for (int i = 0; i < 2_000 && !isSaved.get(); i++) {
-                moveOne(api);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          for (int i = 0; i < 2_000 && !isSaved.get(); i++) {
+            moveOne(api);
+          }
+        });
     try {
       cli.run("backup", "save", backup.toString()).ok();
     } finally {

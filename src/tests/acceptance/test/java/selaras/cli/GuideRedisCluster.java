@@ -64,11 +64,10 @@ final class GuideRedisCluster implements AutoCloseable {
         () ->
             servers.stream()
                 .map(it -> at(it, Jedis::clusterNodes))
-                .allMatch(
-                    it ->
-                        it.contains(id)
-                            && it.lines().count() == servers.size()
-                            && !it.contains("handshake")));
+                .allMatch(it ->
+                    it.contains(id)
+                        && it.lines().count() == servers.size()
+                        && !it.contains("handshake")));
   }
 
   private void awaitReplicas(RealRedis master) {

@@ -50,12 +50,11 @@ final class MovingIT {
 
   private List<String> contents(String queue) {
     return cli.peek(queue).stream()
-        .map(
-            message -> {
-              List.of("message_id", "age_ms").forEach(message::remove);
-              message.addProperty("expires_at", message.has("expires_at"));
-              return message.toString();
-            })
+        .map(message -> {
+          List.of("message_id", "age_ms").forEach(message::remove);
+          message.addProperty("expires_at", message.has("expires_at"));
+          return message.toString();
+        })
         .toList();
   }
 
@@ -274,12 +273,11 @@ final class MovingIT {
         .getJsonArray("messages")
         .stream()
         .map(JsonValue::asJsonObject)
-        .map(
-            it ->
-                it.getString("message")
-                    + " in "
-                    + Math.round(it.getInt("time_left_ms", 0) / 3.6e6)
-                    + " h")
+        .map(it ->
+            it.getString("message")
+                + " in "
+                + Math.round(it.getInt("time_left_ms", 0) / 3.6e6)
+                + " h")
         .toList();
   }
 

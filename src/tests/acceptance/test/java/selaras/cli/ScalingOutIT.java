@@ -170,9 +170,8 @@ final class ScalingOutIT {
       moved.awaitProgress();
       Map<String, List<Integer>> left = Map.of(MOVED, moved.finish(), STAYING, staying.finish());
       cli.run("wait-ready").ok();
-      left.forEach(
-          (queue, numbers) ->
-              assertThat(new NumberedMessages(api).drain(queue)).isEqualTo(numbers));
+      left.forEach((queue, numbers) ->
+          assertThat(new NumberedMessages(api).drain(queue)).isEqualTo(numbers));
     }
     assertThat(cluster.pages(1).names()).isEmpty();
     assertThat(served("/status").text()).doesNotContain("data-loss");

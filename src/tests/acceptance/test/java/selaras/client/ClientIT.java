@@ -52,9 +52,8 @@ class ClientIT {
         WAIT,
         () ->
             TestCluster.NODES.stream()
-                .filter(
-                    node ->
-                        cluster.api().get(node, "/role").ok().json().containsKey("master_epoch"))
+                .filter(node ->
+                    cluster.api().get(node, "/role").ok().json().containsKey("master_epoch"))
                 .toList()
                 .equals(List.of(cluster.master())));
   }
@@ -158,21 +157,20 @@ class ClientIT {
       Selaras selaras = client(Options.defaults().withName("worker" + worker));
       String resource = prefix + worker % RESOURCES;
       workers.add(
-          threads.submit(
-              () -> {
-                while (closing.get() == 0) {
-                  try (HeldLock lock = selaras.lock(resource, Duration.ofMinutes(2))) {
-                    assertThat(holders.putIfAbsent(resource, Thread.currentThread())).isNull();
-                    Long before = tokens.put(resource, lock.token());
-                    assertThat(lock.token()).isGreaterThan(before == null ? 0 : before);
-                    held.incrementAndGet();
-                    Thread.sleep(5);
-                    lock.check();
-                    holders.remove(resource);
-                  }
-                }
-                return true;
-              }));
+          threads.submit(() -> {
+            while (closing.get() == 0) {
+              try (HeldLock lock = selaras.lock(resource, Duration.ofMinutes(2))) {
+                assertThat(holders.putIfAbsent(resource, Thread.currentThread())).isNull();
+                Long before = tokens.put(resource, lock.token());
+                assertThat(lock.token()).isGreaterThan(before == null ? 0 : before);
+                held.incrementAndGet();
+                Thread.sleep(5);
+                lock.check();
+                holders.remove(resource);
+              }
+            }
+            return true;
+          }));
     }
     int leader = cluster.leader();
     int follower = TestCluster.othersThan(leader).get(0);
@@ -228,13 +226,12 @@ class ClientIT {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int thread = 0; thread < 30; thread++) {
         String resource = prefix + "fast" + thread;
-        threads.execute(
-            () -> {
-              while (System.nanoTime() < end) {
-                step.accept(resource);
-                done.increment();
-              }
-            });
+        threads.execute(() -> {
+          while (System.nanoTime() < end) {
+            step.accept(resource);
+            done.increment();
+          }
+        });
       }
     }
     return done.sum();

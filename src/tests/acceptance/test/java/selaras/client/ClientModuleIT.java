@@ -44,11 +44,9 @@ final class ClientModuleIT {
     assertThat(
             Stream.of(Selaras.class.getMethods())
                 .filter(method -> !INTERNAL.contains(method.getName()))
-                .flatMap(
-                    method ->
-                        Stream.concat(
-                            Stream.of(method.getReturnType()),
-                            Stream.of(method.getParameterTypes())))
+                .flatMap(method ->
+                    Stream.concat(
+                        Stream.of(method.getReturnType()), Stream.of(method.getParameterTypes())))
                 .map(Class::getPackageName)
                 .filter(name -> name.startsWith("selaras.")))
         .isNotEmpty()

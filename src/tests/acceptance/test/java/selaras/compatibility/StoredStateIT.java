@@ -169,13 +169,12 @@ class StoredStateIT {
   private static Stream<String> holders(Api of, String resource) {
     return of.get(1, "/lock/" + resource).ok().json().getJsonArray("holders").stream()
         .map(holder -> (JsonObject) holder)
-        .map(
-            holder ->
-                holder.getString("holder_id")
-                    + " "
-                    + holder.getString("lock_type")
-                    + " "
-                    + holder.getInt("fencing_token"));
+        .map(holder ->
+            holder.getString("holder_id")
+                + " "
+                + holder.getString("lock_type")
+                + " "
+                + holder.getInt("fencing_token"));
   }
 
   /**

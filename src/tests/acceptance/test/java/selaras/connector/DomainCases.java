@@ -106,11 +106,10 @@ abstract class DomainCases extends ServerCases {
     new DeskApplication(node).sendsOutsideOfTransactions();
 
     var commits = new InterruptedCommits(new Api(port, START), node, database);
-    commits.surviveACrash(
-        () -> {
-          server.kill();
-          start(server);
-        });
+    commits.surviveACrash(() -> {
+      server.kill();
+      start(server);
+    });
     invoiceIsPublishedAsPaid(node, "invoice after a crash");
 
     run(server, "undeploy shop\ndeploy shop.war\n");

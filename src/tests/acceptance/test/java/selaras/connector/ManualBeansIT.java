@@ -113,10 +113,8 @@ final class ManualBeansIT {
                 GUIDE.code("class Invoices"),
                 TRANSACTIONS.code("class Shop"),
                 CALLER)
-            .map(
-                it ->
-                    "package shop;\n"
-                        + it.replaceAll("\"(orders|invoices|paid)\"", "\"printed-$1\""))
+            .map(it ->
+                "package shop;\n" + it.replaceAll("\"(orders|invoices|paid)\"", "\"printed-$1\""))
             .toList();
     JavaExamples.compile(sources, "21", classes);
     return home.resolve("shop");

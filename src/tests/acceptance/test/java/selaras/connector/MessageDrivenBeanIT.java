@@ -194,10 +194,9 @@ class MessageDrivenBeanIT {
   void server_killedInMidDelivery_messagesComeAgain() {
     CountDownLatch never = new CountDownLatch(1);
     List<String> messages = IntStream.range(0, 6).mapToObj(i -> fresh("killed")).toList();
-    messages.forEach(
-        message ->
-            overseer.order(
-                message, report -> report.deliveries() == 1 ? hold(never) : Overseer.COMMIT));
+    messages.forEach(message ->
+        overseer.order(
+            message, report -> report.deliveries() == 1 ? hold(never) : Overseer.COMMIT));
     messages.forEach(message -> produce(ORDERS, message));
     Eventually.holds("beans at work", () -> stat(ORDERS, "in_flight") == BeanServer.ORDERS_AT_ONCE);
     Pause.of(Duration.ofSeconds(1));
@@ -207,9 +206,8 @@ class MessageDrivenBeanIT {
     never.countDown();
     server.start();
 
-    messages.forEach(
-        message ->
-            Eventually.holds(message, BOUND, () -> overseer.committed().anyMatch(message::equals)));
+    messages.forEach(message ->
+        Eventually.holds(message, BOUND, () -> overseer.committed().anyMatch(message::equals)));
   }
 
   /**

@@ -190,9 +190,8 @@ class SendInTransactionIT {
     Set<String> decided = new TreeSet<>();
     Stream.of(CommitPoint.values())
         .filter(CommitPoint::isDecided)
-        .forEach(
-            point ->
-                transfers.stream().filter(id -> id.startsWith(point + "-")).forEach(decided::add));
+        .forEach(point ->
+            transfers.stream().filter(id -> id.startsWith(point + "-")).forEach(decided::add));
     return decided;
   }
 }

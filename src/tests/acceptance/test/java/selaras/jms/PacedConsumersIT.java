@@ -91,11 +91,10 @@ final class PacedConsumersIT {
     CountDownLatch deliveries = new CountDownLatch(3);
     try (JMSContext jms = factory.createContext()) {
       jms.createConsumer(jms.createQueue(name))
-          .setMessageListener(
-              message -> {
-                deliveries.countDown();
-                throw HoldException.ofQueue(Duration.ofMillis(50));
-              });
+          .setMessageListener(message -> {
+            deliveries.countDown();
+            throw HoldException.ofQueue(Duration.ofMillis(50));
+          });
       assertThat(deliveries.await(BOUND_MS, MILLISECONDS)).isTrue();
     }
   }

@@ -50,16 +50,15 @@ final class Driver implements AutoCloseable {
   private static void follow(BufferedReader output, Consumer<String> reader) {
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try {
-                for (String line = output.readLine(); line != null; line = output.readLine()) {
-                  reader.accept(line);
-                }
-              } catch (IOException ended) {
-                // the driver was killed
-              }
-            });
+        .start(() -> {
+          try {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+              reader.accept(line);
+            }
+          } catch (IOException ended) {
+            // the driver was killed
+          }
+        });
   }
 
   /** Reads JSON in which strings may have single quotes, and names none. */

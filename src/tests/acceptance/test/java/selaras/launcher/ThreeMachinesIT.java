@@ -106,11 +106,10 @@ final class ThreeMachinesIT {
       }
 
       numbers.receiveAll(rival);
-      locks.forEach(
-          (name, lock) -> {
-            assertThat(lock.isHeld()).as(name).isTrue();
-            assertThat(rival.tryLock(name)).as(name).isEmpty();
-          });
+      locks.forEach((name, lock) -> {
+        assertThat(lock.isHeld()).as(name).isTrue();
+        assertThat(rival.tryLock(name)).as(name).isEmpty();
+      });
     }
   }
 

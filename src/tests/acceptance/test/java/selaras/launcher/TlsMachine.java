@@ -79,21 +79,18 @@ final class TlsMachine {
   /** Lists the ports that do not present the latest certificate, with OpenSSL's verdict. */
   List<String> outdatedPorts() {
     List<String> outdated = new ArrayList<>();
-    ports.forEach(
-        (name, port) -> {
-          String shown =
-              run(
-                  "openssl s_client -CAfile ca.crt -connect %s:%d </dev/null"
-                      .formatted(host, port));
-          if (!shown.contains(latest.pem()) || !shown.contains("Verification: OK")) {
-            outdated.add(
-                name
-                    + " at "
-                    + host
-                    + " "
-                    + shown.lines().filter(it -> it.startsWith("Verification")).toList());
-          }
-        });
+    ports.forEach((name, port) -> {
+      String shown =
+          run("openssl s_client -CAfile ca.crt -connect %s:%d </dev/null".formatted(host, port));
+      if (!shown.contains(latest.pem()) || !shown.contains("Verification: OK")) {
+        outdated.add(
+            name
+                + " at "
+                + host
+                + " "
+                + shown.lines().filter(it -> it.startsWith("Verification")).toList());
+      }
+    });
     return outdated;
   }
 

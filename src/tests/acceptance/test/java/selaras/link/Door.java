@@ -158,13 +158,12 @@ final class Door {
         .forEach(all::remove);
     JsonObject properties = new JsonObject();
     TypedProperties.of(message)
-        .forEach(
-            (name, value) ->
-                properties.addProperty(
-                    name,
-                    value instanceof byte[] bytes
-                        ? Arrays.toString(bytes)
-                        : value.getClass().getSimpleName() + " " + value));
+        .forEach((name, value) ->
+            properties.addProperty(
+                name,
+                value instanceof byte[] bytes
+                    ? Arrays.toString(bytes)
+                    : value.getClass().getSimpleName() + " " + value));
     all.add("properties", properties);
     return all;
   }

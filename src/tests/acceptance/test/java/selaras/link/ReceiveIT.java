@@ -127,12 +127,11 @@ final class ReceiveIT {
       long leased =
           IntStream.range(0, queues)
               .peek(any -> heartbeat(link))
-              .filter(
-                  it ->
-                      node.get(2, "/queue/stats/" + name + "-" + it)
-                          .ok()
-                          .text()
-                          .contains("\"in_flight\":1"))
+              .filter(it ->
+                  node.get(2, "/queue/stats/" + name + "-" + it)
+                      .ok()
+                      .text()
+                      .contains("\"in_flight\":1"))
               .count();
       assertThat(leased).as("what fits into the window and the sockets").isBetween(1L, 30L);
 

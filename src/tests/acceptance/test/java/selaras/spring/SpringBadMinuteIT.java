@@ -134,12 +134,11 @@ final class SpringBadMinuteIT {
     CountDownLatch isFull = new CountDownLatch(11);
 
     application(cluster.addresses(), order -> isFull.countDown())
-        .run(
-            context -> {
-              assertThat(isFull.await(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
-              Thread.sleep(OUTAGE);
-              assertAllAreBookedOnce_inTheOrderOfTheirGroups();
-            });
+        .run(context -> {
+          assertThat(isFull.await(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+          Thread.sleep(OUTAGE);
+          assertAllAreBookedOnce_inTheOrderOfTheirGroups();
+        });
   }
 
   /** For the cluster, a program whose only node is killed has died. */
@@ -156,15 +155,14 @@ final class SpringBadMinuteIT {
         };
 
     application("http://localhost:" + cluster.httpPort(1), database)
-        .run(
-            first -> {
-              death.get(BOUND.toSeconds(), TimeUnit.SECONDS);
-              try {
-                application(cluster.addresses(), order -> {})
-                    .run(successor -> assertAllAreBookedOnce_inTheOrderOfTheirGroups());
-              } finally {
-                cluster.up();
-              }
-            });
+        .run(first -> {
+          death.get(BOUND.toSeconds(), TimeUnit.SECONDS);
+          try {
+            application(cluster.addresses(), order -> {})
+                .run(successor -> assertAllAreBookedOnce_inTheOrderOfTheirGroups());
+          } finally {
+            cluster.up();
+          }
+        });
   }
 }

@@ -65,25 +65,24 @@ final class SpringJmsIT {
   void listener_answersToTheRequesterOrElseToItsSendTo() {
     application
         .withUserConfiguration(Desk.class)
-        .run(
-            context -> {
-              Message reply =
-                  context
-                      .getBean(JmsTemplate.class)
-                      .sendAndReceive(
-                          name,
-                          session -> {
-                            Message request = session.createObjectMessage(new Order("tea", 2));
-                            request.setStringProperty("customer", "Ann");
-                            return request;
-                          });
-              assertThat(reply.getBody(String.class)).isEqualTo("2 tea for Ann");
+        .run(context -> {
+          Message reply =
+              context
+                  .getBean(JmsTemplate.class)
+                  .sendAndReceive(
+                      name,
+                      session -> {
+                        Message request = session.createObjectMessage(new Order("tea", 2));
+                        request.setStringProperty("customer", "Ann");
+                        return request;
+                      });
+          assertThat(reply.getBody(String.class)).isEqualTo("2 tea for Ann");
 
-              JmsClient jms = context.getBean(JmsClient.class);
-              jms.destination(name).send(new Order("rice", 1), Map.of("customer", "Bob"));
-              assertThat(jms.destination(name + "-out").receive(String.class))
-                  .hasValue("1 rice for Bob");
-            });
+          JmsClient jms = context.getBean(JmsClient.class);
+          jms.destination(name).send(new Order("rice", 1), Map.of("customer", "Bob"));
+          assertThat(jms.destination(name + "-out").receive(String.class))
+              .hasValue("1 rice for Bob");
+        });
   }
 
   static class Packer {
@@ -96,12 +95,11 @@ final class SpringJmsIT {
     application
         .withPropertyValues("spring.application.name=shop")
         .withUserConfiguration(Desk.class, Packer.class)
-        .run(
-            context -> {
-              for (String label : List.of("shop:Desk.answer@", "shop:Packer.pack@")) {
-                Eventually.holds(label, () -> consumers().contains(label));
-              }
-            });
+        .run(context -> {
+          for (String label : List.of("shop:Desk.answer@", "shop:Packer.pack@")) {
+            Eventually.holds(label, () -> consumers().contains(label));
+          }
+        });
   }
 
   private String consumers() {
@@ -128,12 +126,11 @@ final class SpringJmsIT {
   void listenerThatFails_sendsNothingAndGetsItsMessageAgain() {
     application
         .withUserConfiguration(FailsAfterSending.class)
-        .run(
-            context -> {
-              JmsTemplate jms = context.getBean(JmsTemplate.class);
-              jms.convertAndSend(name, "order");
-              assertThat(jms.receiveAndConvert(name + "-out")).isEqualTo("booked at delivery 2");
-            });
+        .run(context -> {
+          JmsTemplate jms = context.getBean(JmsTemplate.class);
+          jms.convertAndSend(name, "order");
+          assertThat(jms.receiveAndConvert(name + "-out")).isEqualTo("booked at delivery 2");
+        });
   }
 
   static class Subscriber {
@@ -154,23 +151,20 @@ final class SpringJmsIT {
             .withUserConfiguration(Subscriber.class)
             .withPropertyValues(
                 "spring.jms.subscription-durable=true", "spring.jms.client-id=" + name);
-    subscriber.run(
-        context -> {
-          var container =
-              (DefaultMessageListenerContainer)
-                  context.getBean(JmsListenerEndpointRegistry.class).getListenerContainer("news");
-          Eventually.holds("the subscription exists", container::isRegisteredWithDestination);
-        });
-    publisher.run(
-        context -> {
-          var topic = context.getBean(JmsClient.class).destination(name);
-          topic.send("gossip", Map.of("wanted", false));
-          topic.send("weather", Map.of("wanted", true));
-        });
-    subscriber.run(
-        context ->
-            assertThat(context.getBean(Subscriber.class).received.poll(BOUND_SECONDS, SECONDS))
-                .isEqualTo("weather"));
+    subscriber.run(context -> {
+      var container =
+          (DefaultMessageListenerContainer)
+              context.getBean(JmsListenerEndpointRegistry.class).getListenerContainer("news");
+      Eventually.holds("the subscription exists", container::isRegisteredWithDestination);
+    });
+    publisher.run(context -> {
+      var topic = context.getBean(JmsClient.class).destination(name);
+      topic.send("gossip", Map.of("wanted", false));
+      topic.send("weather", Map.of("wanted", true));
+    });
+    subscriber.run(context ->
+        assertThat(context.getBean(Subscriber.class).received.poll(BOUND_SECONDS, SECONDS))
+            .isEqualTo("weather"));
   }
 
   static class SlowListener {
@@ -194,15 +188,13 @@ final class SpringJmsIT {
   void shutdown_letsARunningListenerCommit() {
     application
         .withUserConfiguration(SlowListener.class)
-        .run(
-            context -> {
-              context.getBean(JmsTemplate.class).convertAndSend(name, "job");
-              assertThat(context.getBean(SlowListener.class).begun.await(BOUND_SECONDS, SECONDS))
-                  .isTrue();
-            });
-    application.run(
-        context ->
-            assertThat(context.getBean(JmsTemplate.class).receiveAndConvert(name + "-out"))
-                .isEqualTo("job done"));
+        .run(context -> {
+          context.getBean(JmsTemplate.class).convertAndSend(name, "job");
+          assertThat(context.getBean(SlowListener.class).begun.await(BOUND_SECONDS, SECONDS))
+              .isTrue();
+        });
+    application.run(context ->
+        assertThat(context.getBean(JmsTemplate.class).receiveAndConvert(name + "-out"))
+            .isEqualTo("job done"));
   }
 }

@@ -45,22 +45,21 @@ final class SpringOutageIT {
         .withConfiguration(AutoConfigurations.of(SelarasAutoConfiguration.class))
         .withBean(Books.class)
         .withPropertyValues("selaras.nodes=" + cluster.addresses(), "selaras.lease=" + LEASE)
-        .run(
-            application -> {
-              List<Integer> booked = application.getBean(Books.class).booked;
-              List<Order> orders = IntStream.range(0, 40).mapToObj(Order::new).toList();
-              application.getBean(Selaras.class).sendAll("outage-orders", orders);
-              Eventually.holds("some are booked", BOUND, () -> booked.size() > THREADS);
-              cluster.killAll();
-              cluster.up();
-              ManagedQueue queue = application.getBean(Selaras.class).queue("outage-orders");
-              Eventually.holds(
-                  "all are acknowledged",
-                  BOUND,
-                  () -> queue.statistics().acknowledged() >= orders.size());
-              assertThat(queue.statistics().produced()).isEqualTo(orders.size());
-              assertThat(booked)
-                  .containsExactlyInAnyOrderElementsOf(orders.stream().map(Order::number).toList());
-            });
+        .run(application -> {
+          List<Integer> booked = application.getBean(Books.class).booked;
+          List<Order> orders = IntStream.range(0, 40).mapToObj(Order::new).toList();
+          application.getBean(Selaras.class).sendAll("outage-orders", orders);
+          Eventually.holds("some are booked", BOUND, () -> booked.size() > THREADS);
+          cluster.killAll();
+          cluster.up();
+          ManagedQueue queue = application.getBean(Selaras.class).queue("outage-orders");
+          Eventually.holds(
+              "all are acknowledged",
+              BOUND,
+              () -> queue.statistics().acknowledged() >= orders.size());
+          assertThat(queue.statistics().produced()).isEqualTo(orders.size());
+          assertThat(booked)
+              .containsExactlyInAnyOrderElementsOf(orders.stream().map(Order::number).toList());
+        });
   }
 }

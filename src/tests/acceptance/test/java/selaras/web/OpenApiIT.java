@@ -72,28 +72,19 @@ final class OpenApiIT {
     SoftAssertions all = new SoftAssertions();
     document
         .paths()
-        .forEach(
-            (path, item) ->
-                METHODS.stream()
-                    .filter(item.asJsonObject()::containsKey)
-                    .forEach(
-                        method ->
-                            document
-                                .examples(item.asJsonObject().getJsonObject(method))
-                                .forEach(
-                                    body -> {
-                                      tried.add(method + " " + path);
-                                      all.assertThatCode(
-                                              () ->
-                                                  attempt(
-                                                      method,
-                                                      path,
-                                                      item.asJsonObject(),
-                                                      body,
-                                                      form))
-                                          .as(method + " " + path + " " + body)
-                                          .doesNotThrowAnyException();
-                                    })));
+        .forEach((path, item) ->
+            METHODS.stream()
+                .filter(item.asJsonObject()::containsKey)
+                .forEach(method ->
+                    document
+                        .examples(item.asJsonObject().getJsonObject(method))
+                        .forEach(body -> {
+                          tried.add(method + " " + path);
+                          all.assertThatCode(
+                                  () -> attempt(method, path, item.asJsonObject(), body, form))
+                              .as(method + " " + path + " " + body)
+                              .doesNotThrowAnyException();
+                        })));
     all.assertAll();
     assertThat(tried).hasSizeGreaterThan(40);
   }

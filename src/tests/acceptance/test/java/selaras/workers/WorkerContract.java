@@ -186,11 +186,10 @@ record WorkerContract(
 
   private FutureTask<Void> beginShutdown() {
     FutureTask<Void> shutdown =
-        new FutureTask<>(
-            () -> {
-              worker.shutDown();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          worker.shutDown();
+          return null;
+        });
     Thread.ofPlatform().daemon().start(shutdown);
     return shutdown;
   }

@@ -115,9 +115,8 @@ final class JobTrafficTest {
     direct.submit("slow", 1, JobOptions.id("long"));
     direct.submit("slow", 2, JobOptions.id("short"));
     Selaras client =
-        through(
-            (call, real) ->
-                call.target().toString().contains("long") ? new CompletableFuture<>() : real.get());
+        through((call, real) ->
+            call.target().toString().contains("long") ? new CompletableFuture<>() : real.get());
     for (int i = 0; i < 2_000; i++) {
       client.job("slow", "long").resultAsync(String.class, Duration.ofHours(1));
     }
@@ -148,9 +147,8 @@ final class JobTrafficTest {
         new ConcurrentLinkedQueue<>(
             List.of(silence(), refusal(429, "waits"), silence(), refusal(400, "wait_ms")));
     Selaras client =
-        through(
-            (call, real) ->
-                call.route() == Route.JOB && !faults.isEmpty() ? faults.remove() : real.get());
+        through((call, real) ->
+            call.route() == Route.JOB && !faults.isEmpty() ? faults.remove() : real.get());
     direct.work("q", 1, Integer.class, (number, job) -> number);
 
     assertThat(client.submit("q", 7).result(Integer.class, WAIT)).isEqualTo(7);
@@ -171,19 +169,18 @@ final class JobTrafficTest {
   void jobWhoseAcknowledgementIsLost_runsAgain_andHasItsResult() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     Selaras client =
-        through(
-            (call, real) -> {
-              if (call.route() != Route.ACK || !isFirst.getAndSet(false)) {
-                return real.get();
-              }
-              JsonObject receipt = new JsonObject();
-              receipt.add("receipt", call.payload().members().get("receipt"));
-              direct
-                  .messaging()
-                  .transport()
-                  .send(ApiCall.post(Route.NACK.of("q"), receipt), CallTimeouts.of(WAIT));
-              return silence();
-            });
+        through((call, real) -> {
+          if (call.route() != Route.ACK || !isFirst.getAndSet(false)) {
+            return real.get();
+          }
+          JsonObject receipt = new JsonObject();
+          receipt.add("receipt", call.payload().members().get("receipt"));
+          direct
+              .messaging()
+              .transport()
+              .send(ApiCall.post(Route.NACK.of("q"), receipt), CallTimeouts.of(WAIT));
+          return silence();
+        });
     client.work("q", 1, Integer.class, (number, job) -> number);
 
     assertThat(direct.submit("q", 7).result(Integer.class, WAIT)).isEqualTo(7);
@@ -226,9 +223,8 @@ final class JobTrafficTest {
     CompletableFuture<Void> firstAck = new CompletableFuture<>();
     List<JobHandle> jobs = direct.submitAll("q", IntStream.range(0, 40).boxed().toList());
     Selaras client =
-        through(
-            (call, real) ->
-                call.route() == Route.ACK ? firstAck.thenCompose(any -> real.get()) : real.get());
+        through((call, real) ->
+            call.route() == Route.ACK ? firstAck.thenCompose(any -> real.get()) : real.get());
     client.work("q", 40, Integer.class, (number, job) -> "x".repeat(number < 5 ? 50_000 : 1));
 
     Eventually.holds(
@@ -247,11 +243,8 @@ final class JobTrafficTest {
   void progress_whileAReportIsUnderWay_isReplacedByTheLatest() {
     CompletableFuture<Void> allReported = new CompletableFuture<>();
     Selaras client =
-        through(
-            (call, real) ->
-                call.route() == Route.EXTEND
-                    ? allReported.thenCompose(any -> real.get())
-                    : real.get());
+        through((call, real) ->
+            call.route() == Route.EXTEND ? allReported.thenCompose(any -> real.get()) : real.get());
     client.work(
         "q",
         1,
@@ -306,17 +299,15 @@ final class JobTrafficTest {
         JsonParser.parseString("{parts:[{queue:q,job_id:a,state:succeeded,reason:result_dropped}]}")
             .getAsJsonObject();
     Selaras client =
-        through(
-            (call, real) ->
-                CompletableFuture.completedFuture(new Answer(200, page, Duration.ZERO, 0, 0)));
+        through((call, real) ->
+            CompletableFuture.completedFuture(new Answer(200, page, Duration.ZERO, 0, 0)));
 
-    assertThatThrownBy(
-            () ->
-                client
-                    .join("joins", "j")
-                    .parts()
-                    .map(it -> it.result(String.class))
-                    .forEach(result -> {}))
+    assertThatThrownBy(() ->
+            client
+                .join("joins", "j")
+                .parts()
+                .map(it -> it.result(String.class))
+                .forEach(result -> {}))
         .isInstanceOf(ResultDroppedException.class)
         .hasMessageContaining("job a of q");
   }

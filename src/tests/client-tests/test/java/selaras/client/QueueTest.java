@@ -240,10 +240,9 @@ final class QueueTest {
   @Test
   void listen_executorRefuses_messageIsGivenBackAndFetchedAgain() {
     Queue<Executor> refusing = new ConcurrentLinkedQueue<>();
-    refusing.add(
-        task -> {
-          throw new RejectedExecutionException("for once");
-        });
+    refusing.add(task -> {
+      throw new RejectedExecutionException("for once");
+    });
     Executor threads = task -> Optional.ofNullable(refusing.poll()).orElse(VIRTUAL).execute(task);
     Selaras other = queue.client(options.withWorkers(threads));
     other.listen("mails", 1, Mail.class, handled::add);

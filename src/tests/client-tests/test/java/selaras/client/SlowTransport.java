@@ -44,13 +44,12 @@ final class SlowTransport implements Transport {
     long sent = clock.getAsLong();
     long there = delay();
     long back = delay();
-    threads.execute(
-        () -> {
-          LockSupport.parkNanos(there);
-          Answer its = fast.send(call, timeouts).join();
-          LockSupport.parkNanos(back);
-          answer.complete(new Answer(its.status(), its.body(), its.retryAfter(), sent, sent));
-        });
+    threads.execute(() -> {
+      LockSupport.parkNanos(there);
+      Answer its = fast.send(call, timeouts).join();
+      LockSupport.parkNanos(back);
+      answer.complete(new Answer(its.status(), its.body(), its.retryAfter(), sent, sent));
+    });
     return answer;
   }
 

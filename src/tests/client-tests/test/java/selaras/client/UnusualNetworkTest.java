@@ -138,11 +138,10 @@ final class UnusualNetworkTest {
     AtomicInteger calls = new AtomicInteger();
     start(
         PATIENT,
-        afterALostResponse(
-            call -> {
-              boolean isFirst = calls.getAndIncrement() == 0;
-              call.answer(isFirst ? 429 : 200, isFirst ? problem("too-many-calls") : SENT);
-            }));
+        afterALostResponse(call -> {
+          boolean isFirst = calls.getAndIncrement() == 0;
+          call.answer(isFirst ? 429 : 200, isFirst ? problem("too-many-calls") : SENT);
+        }));
     assertThat(selaras.send("a", "b")).isEqualTo("m");
   }
 
@@ -162,11 +161,10 @@ final class UnusualNetworkTest {
   void executorThrows_watchGoesOn() throws IOException {
     AtomicInteger offered = new AtomicInteger();
     start(
-        PATIENT.withExecutor(
-            task -> {
-              offered.incrementAndGet();
-              throw new IllegalStateException("the application has stopped");
-            }),
+        PATIENT.withExecutor(task -> {
+          offered.incrementAndGet();
+          throw new IllegalStateException("the application has stopped");
+        }),
         call -> call.write(EVENTS + EVENT));
     assertWatchGetsTheEvent();
     assertThat(offered).hasPositiveValue();
@@ -192,13 +190,12 @@ final class UnusualNetworkTest {
   void supplierOfTheTokenFailsWithAnError_watchGoesOn() throws IOException {
     AtomicInteger tokens = new AtomicInteger();
     start(
-        PATIENT.withToken(
-            () -> {
-              if (tokens.incrementAndGet() == 2) {
-                throw new NoClassDefFoundError("of the vault's client");
-              }
-              return "t";
-            }),
+        PATIENT.withToken(() -> {
+          if (tokens.incrementAndGet() == 2) {
+            throw new NoClassDefFoundError("of the vault's client");
+          }
+          return "t";
+        }),
         afterALostResponse(call -> call.write(EVENTS + EVENT)));
     assertWatchGetsTheEvent();
   }

@@ -88,19 +88,17 @@ final class WatchedQueue implements Transport {
       asked.whenComplete((answer, failure) -> waiting.decrementAndGet());
     }
     CompletableFuture<Answer> told =
-        asked.thenApply(
-            its -> {
-              if (consumes) {
-                its.body().addProperty("waited_ms", -age.toMillis());
-              }
-              return new Answer(its.status(), its.body(), its.retryAfter(), sent, sent);
-            });
-    told.whenComplete(
-        (answer, failure) -> {
-          if (told.isCancelled()) {
-            asked.cancel(true);
+        asked.thenApply(its -> {
+          if (consumes) {
+            its.body().addProperty("waited_ms", -age.toMillis());
           }
+          return new Answer(its.status(), its.body(), its.retryAfter(), sent, sent);
         });
+    told.whenComplete((answer, failure) -> {
+      if (told.isCancelled()) {
+        asked.cancel(true);
+      }
+    });
     return told;
   }
 

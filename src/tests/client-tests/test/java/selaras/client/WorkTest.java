@@ -35,15 +35,14 @@ final class WorkTest {
 
   @Test
   void withLock_lostAtWork_isInterruptedAndTold() {
-    assertThatThrownBy(
-            () ->
-                one.withLock(
-                    "a",
-                    WAIT,
-                    lock -> {
-                      service.revoke("a");
-                      Thread.sleep(WAIT);
-                    }))
+    assertThatThrownBy(() ->
+            one.withLock(
+                "a",
+                WAIT,
+                lock -> {
+                  service.revoke("a");
+                  Thread.sleep(WAIT);
+                }))
         .isInstanceOf(LockLostException.class)
         .hasCauseInstanceOf(InterruptedException.class);
     assertThat(Thread.interrupted()).isFalse();
@@ -61,10 +60,8 @@ final class WorkTest {
 
   @Test
   void callWithLock_workFails_failsLikewiseAndGivesTheLockBack() {
-    assertThatThrownBy(
-            () ->
-                one.callWithLock(
-                    LockSpec.exclusive("a"), WAIT, lock -> List.of().iterator().next()))
+    assertThatThrownBy(() ->
+            one.callWithLock(LockSpec.exclusive("a"), WAIT, lock -> List.of().iterator().next()))
         .isInstanceOf(java.util.NoSuchElementException.class);
     assertThat(service.isHeld("a")).isFalse();
     assertThat(one.<Integer, RuntimeException>callWithLock(LockSpec.exclusive("a"), WAIT, l -> 7))

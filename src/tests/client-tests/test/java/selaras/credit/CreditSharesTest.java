@@ -51,11 +51,10 @@ final class CreditSharesTest {
     for (int grant = 0; grant < 100; grant++) {
       shares
           .divide(8, both, any -> 8)
-          .forEach(
-              (queue, credit) -> {
-                queue.used(credit, credit, true);
-                all.merge(queue, credit, Integer::sum);
-              });
+          .forEach((queue, credit) -> {
+            queue.used(credit, credit, true);
+            all.merge(queue, credit, Integer::sum);
+          });
     }
 
     assertThat(all.get(light)).isBetween(200 - 8, 200 + 8);

@@ -87,11 +87,10 @@ abstract class MessagingCases extends InjectedClientCases {
   void bean_rollsBackItsFirstDelivery_changesTheRowAndRepliesOnce() throws Exception {
     accounts.open("ann");
 
-    rollBackAndCommit(
-        any ->
-            jms.createProducer()
-                .setJMSReplyTo(jms.createQueue("receipts"))
-                .send(jms.createQueue("deposits"), new Deposit("ann", 7)));
+    rollBackAndCommit(any ->
+        jms.createProducer()
+            .setJMSReplyTo(jms.createQueue("receipts"))
+            .send(jms.createQueue("deposits"), new Deposit("ann", 7)));
 
     assertReceived("receipts", "7 at delivery 2");
     assertThat(accounts.balance("ann")).isEqualTo(7);
@@ -122,16 +121,15 @@ abstract class MessagingCases extends InjectedClientCases {
 
   @Test
   void classicApi_sendsOnlyWithACommit_andHasItsClientId() throws Exception {
-    rollBackAndCommit(
-        outcome -> {
-          try (QueueConnection connection = classic.createQueueConnection()) {
-            assertThat(connection.getClientID()).isEqualTo("bank");
-            QueueSession session = connection.createQueueSession(true, Session.SESSION_TRANSACTED);
-            session
-                .createSender(session.createQueue("classic"))
-                .send(session.createTextMessage(outcome));
-          }
-        });
+    rollBackAndCommit(outcome -> {
+      try (QueueConnection connection = classic.createQueueConnection()) {
+        assertThat(connection.getClientID()).isEqualTo("bank");
+        QueueSession session = connection.createQueueSession(true, Session.SESSION_TRANSACTED);
+        session
+            .createSender(session.createQueue("classic"))
+            .send(session.createTextMessage(outcome));
+      }
+    });
 
     assertReceived("classic", "committed");
   }
@@ -148,16 +146,15 @@ abstract class MessagingCases extends InjectedClientCases {
     send(jms, "shelf", "book");
     List<Integer> deliveries = new ArrayList<>();
 
-    rollBackAndCommit(
-        any -> {
-          try (Connection connection = factory.createConnection()) {
-            Session session = connection.createSession();
-            connection.start();
-            Message taken =
-                session.createConsumer(session.createQueue("shelf")).receive(WAIT.toMillis());
-            deliveries.add(taken.getIntProperty("JMSXDeliveryCount"));
-          }
-        });
+    rollBackAndCommit(any -> {
+      try (Connection connection = factory.createConnection()) {
+        Session session = connection.createSession();
+        connection.start();
+        Message taken =
+            session.createConsumer(session.createQueue("shelf")).receive(WAIT.toMillis());
+        deliveries.add(taken.getIntProperty("JMSXDeliveryCount"));
+      }
+    });
 
     assertThat(deliveries).containsExactly(1, 2);
     Eventually.holds(
@@ -178,13 +175,12 @@ abstract class MessagingCases extends InjectedClientCases {
 
   @Test
   void send_whileTheTransactionIsSuspended_isNotRolledBackWithIt() throws Exception {
-    rollBackAndCommit(
-        outcome -> {
-          send(jms, "suspended", outcome + " before");
-          apart.inNewTransaction("suspended", outcome + " new");
-          apart.withoutTransaction("suspended", outcome + " none");
-          send(jms, "suspended", outcome + " after");
-        });
+    rollBackAndCommit(outcome -> {
+      send(jms, "suspended", outcome + " before");
+      apart.inNewTransaction("suspended", outcome + " new");
+      apart.withoutTransaction("suspended", outcome + " none");
+      send(jms, "suspended", outcome + " after");
+    });
 
     assertReceived(
         "suspended",

@@ -97,11 +97,10 @@ final class BackgroundTest {
 
   @Test
   void close_interrupts_andDropsWaitingWork() throws InterruptedException {
-    background.execute(
-        () -> {
-          count.incrementAndGet();
-          new StopSignal().isGivenWithin(Long.MAX_VALUE);
-        });
+    background.execute(() -> {
+      count.incrementAndGet();
+      new StopSignal().isGivenWithin(Long.MAX_VALUE);
+    });
     background.execute(count::incrementAndGet);
     Eventually.holds("it has begun", () -> count.get() == 1);
     background.close();

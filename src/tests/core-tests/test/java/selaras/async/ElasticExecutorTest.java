@@ -45,11 +45,10 @@ final class ElasticExecutorTest {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     CountDownLatch done = new CountDownLatch(1000);
     for (int i = 0; i < 1000; i++) {
-      completions.execute(
-          () -> {
-            threads.add(Thread.currentThread());
-            done.countDown();
-          });
+      completions.execute(() -> {
+        threads.add(Thread.currentThread());
+        done.countDown();
+      });
     }
     assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
     assertThat(threads).hasSizeLessThanOrEqualTo(ElasticExecutor.MIN_THREADS);
@@ -59,11 +58,10 @@ final class ElasticExecutorTest {
   void close_withWorkWaiting_letsItBeDoneAndNoneIsLostAfterIt() throws InterruptedException {
     CountDownLatch done = new CountDownLatch(100);
     for (int i = 0; i < 100; i++) {
-      completions.execute(
-          () -> {
-            holdUp();
-            done.countDown();
-          });
+      completions.execute(() -> {
+        holdUp();
+        done.countDown();
+      });
     }
     completions.close();
     release.countDown();

@@ -86,10 +86,9 @@ class PiggybackTest {
   void callThatThrows_failsNeitherTheSendNorOtherCalls() {
     sendSteadily();
     var failing =
-        piggyback.ride(
-            () -> {
-              throw new IllegalStateException("as a test");
-            });
+        piggyback.ride(() -> {
+          throw new IllegalStateException("as a test");
+        });
     var other = ride();
     send(6);
     assertThat(failing).isCompletedExceptionally();

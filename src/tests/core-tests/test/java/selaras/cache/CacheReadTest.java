@@ -70,9 +70,8 @@ class CacheReadTest extends LoneNode {
     mayRead.completeExceptionally(new StoreUnavailableException("lost", true, null));
     shared.forEach(Runnable::run);
     assertThat(reads)
-        .allSatisfy(
-            call ->
-                assertThatThrownBy(call::join).hasCauseInstanceOf(StoreUnavailableException.class));
+        .allSatisfy(call ->
+            assertThatThrownBy(call::join).hasCauseInstanceOf(StoreUnavailableException.class));
     mayRead = CompletableFuture.completedFuture(null);
     assertThat(get("a")).isEqualTo(new Found("1", 1, Mesi.S, Source.REDIS));
     assertThat(calls).isEqualTo(2);

@@ -112,13 +112,12 @@ class LruCacheTest {
     List<Callable<Void>> threads = new ArrayList<>();
     for (int thread = 0; thread < 4; thread++) {
       var random = new SplittableRandom(thread);
-      threads.add(
-          () -> {
-            for (int i = 0; i < 50_000; i++) {
-              hammer(cache, random);
-            }
-            return null;
-          });
+      threads.add(() -> {
+        for (int i = 0; i < 50_000; i++) {
+          hammer(cache, random);
+        }
+        return null;
+      });
     }
     try (var pool = Executors.newFixedThreadPool(4)) {
       for (var done : pool.invokeAll(threads)) {

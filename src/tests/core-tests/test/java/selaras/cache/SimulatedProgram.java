@@ -106,46 +106,42 @@ final class SimulatedProgram {
   /** Sends a request to the program's node, or at times to another one. */
   private void send(Consumer<SimulatedNode> request) {
     int to = random.nextInt(40) == 0 ? random.nextInt(nodes.size()) : node;
-    requests.add(
-        () -> {
-          if (!nodes.get(to).stalled) {
-            request.accept(nodes.get(to));
-          }
-        });
+    requests.add(() -> {
+      if (!nodes.get(to).stalled) {
+        request.accept(nodes.get(to));
+      }
+    });
   }
 
   private void poll() {
     Object mine = poll = new Object();
     if (watchId == null) {
       String id = name + "-" + ++serial;
-      send(
-          at -> {
-            boolean isOpen = at.cache.watches().open(id, name, CAPACITY) == Watches.Opening.OPENED;
-            respond(mine, () -> use(isOpen ? id : null));
-          });
+      send(at -> {
+        boolean isOpen = at.cache.watches().open(id, name, CAPACITY) == Watches.Opening.OPENED;
+        respond(mine, () -> use(isOpen ? id : null));
+      });
       return;
     }
     String id = watchId;
     long after = position;
     long sent = ownNanos();
-    send(
-        at ->
-            at.cache
-                .watches()
-                .poll(id, after, WAIT, requests::add)
-                .ifPresentOrElse(
-                    news -> news.thenAccept(its -> respond(mine, () -> follow(its, sent))),
-                    () -> respond(mine, () -> use(null))));
+    send(at ->
+        at.cache
+            .watches()
+            .poll(id, after, WAIT, requests::add)
+            .ifPresentOrElse(
+                news -> news.thenAccept(its -> respond(mine, () -> follow(its, sent))),
+                () -> respond(mine, () -> use(null))));
   }
 
   private void respond(Object asked, Runnable response) {
-    responses.add(
-        () -> {
-          if (poll == asked) {
-            poll = null;
-            response.run();
-          }
-        });
+    responses.add(() -> {
+      if (poll == asked) {
+        poll = null;
+        response.run();
+      }
+    });
   }
 
   private void use(String id) {
@@ -178,12 +174,11 @@ final class SimulatedProgram {
     HeapCopies.Read read = copies.begin(keys);
     Optional<String> id = Optional.ofNullable(watchId);
     int floor = seen.getOrDefault(key, 0);
-    send(
-        at -> {
-          int oldest = timeline.present(key);
-          read(at.cache, id.map(its -> watched(its, read)), keys)
-              .thenAccept(all -> responses.add(() -> end(read, key, all.get(key), oldest, floor)));
-        });
+    send(at -> {
+      int oldest = timeline.present(key);
+      read(at.cache, id.map(its -> watched(its, read)), keys)
+          .thenAccept(all -> responses.add(() -> end(read, key, all.get(key), oldest, floor)));
+    });
   }
 
   /** Every third watch is that of a client which releases no keys. */

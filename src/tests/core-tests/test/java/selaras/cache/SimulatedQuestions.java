@@ -43,13 +43,12 @@ final class SimulatedQuestions {
    */
   CompletableFuture<Collection<String>> ask(SimulatedNode writer, int partition, long sequence) {
     CompletableFuture<Collection<String>> serving = new CompletableFuture<>();
-    underWay.add(
-        () -> {
-          sendQuestions(writer, partition, sequence);
-          List<String> others = serving(writer);
-          boolean lost = random.nextInt(20) == 0;
-          underWay.add(() -> answer(serving, others, lost));
-        });
+    underWay.add(() -> {
+      sendQuestions(writer, partition, sequence);
+      List<String> others = serving(writer);
+      boolean lost = random.nextInt(20) == 0;
+      underWay.add(() -> answer(serving, others, lost));
+    });
     return serving;
   }
 
@@ -69,13 +68,12 @@ final class SimulatedQuestions {
   }
 
   private void acknowledge(SimulatedNode asked, SimulatedNode writer, int partition, long heard) {
-    underWay.add(
-        () -> {
-          if (writer.connected) {
-            writer.wire.send(
-                Channel.ANSWERS, () -> writer.copies.acknowledged(asked.name, partition, heard));
-          }
-        });
+    underWay.add(() -> {
+      if (writer.connected) {
+        writer.wire.send(
+            Channel.ANSWERS, () -> writer.copies.acknowledged(asked.name, partition, heard));
+      }
+    });
   }
 
   private List<String> serving(SimulatedNode writer) {

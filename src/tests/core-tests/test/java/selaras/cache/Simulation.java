@@ -241,12 +241,11 @@ final class Simulation implements SimulatedNode.World {
    */
   private void writeStrictly(CompletableFuture<?> answer) {
     SimulatedCall<?> call = calls.getLast();
-    answer.thenRun(
-        () -> {
-          if (call.sequence() > 0) {
-            timeline.recordStrictWrite(call.key, call.state);
-          }
-        });
+    answer.thenRun(() -> {
+      if (call.sequence() > 0) {
+        timeline.recordStrictWrite(call.key, call.state);
+      }
+    });
   }
 
   /**
@@ -317,20 +316,18 @@ final class Simulation implements SimulatedNode.World {
     }
     int connectionNumber = node.connectionNumber;
     long began = nanos;
-    underWay.add(
-        () -> {
-          questions.serves(node, nanos + 2 * SimulatedNode.SILENCE.toNanos());
-          underWay.add(() -> sendBeat(node, connectionNumber, began, origin.sequences()));
-        });
+    underWay.add(() -> {
+      questions.serves(node, nanos + 2 * SimulatedNode.SILENCE.toNanos());
+      underWay.add(() -> sendBeat(node, connectionNumber, began, origin.sequences()));
+    });
   }
 
   private void sendBeat(SimulatedNode node, int connectionNumber, long began, long[] sequences) {
-    underWay.add(
-        () -> {
-          if (node.connected && node.connectionNumber == connectionNumber) {
-            node.wire.send(Channel.BEATS, () -> node.copies.confirmed(began, sequences));
-          }
-        });
+    underWay.add(() -> {
+      if (node.connected && node.connectionNumber == connectionNumber) {
+        node.wire.send(Channel.BEATS, () -> node.copies.confirmed(began, sequences));
+      }
+    });
   }
 
   private void connect(SimulatedNode node) {

@@ -29,13 +29,12 @@ final class Timeline {
 
   /** Records the new states; must be called after every step that may have changed a key. */
   void recordStates(long nowNanos) {
-    states.forEach(
-        (key, past) -> {
-          long now = version.applyAsLong(key);
-          if (past.getLast().version() != now) {
-            past.add(new State(now, nowNanos));
-          }
-        });
+    states.forEach((key, past) -> {
+      long now = version.applyAsLong(key);
+      if (past.getLast().version() != now) {
+        past.add(new State(now, nowNanos));
+      }
+    });
   }
 
   /** Returns the number of the present state of a key. */

@@ -39,13 +39,11 @@ class HashRingTest {
 
       assertThat(keys().stream().limit(2_000))
           .as("seed %d", seed)
-          .allSatisfy(
-              key -> {
-                String owner = before.memberFor(key);
-                assertThat(after.memberFor(key))
-                    .matches(
-                        now -> owner.equals(leaving) ? staying.contains(now) : now.equals(owner));
-              });
+          .allSatisfy(key -> {
+            String owner = before.memberFor(key);
+            assertThat(after.memberFor(key))
+                .matches(now -> owner.equals(leaving) ? staying.contains(now) : now.equals(owner));
+          });
     }
   }
 

@@ -80,12 +80,11 @@ final class FoundingRuleTest {
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void anyOrderOfCrashesAndLostDisks_losesNothingAndEndsWithAllNodes(int nodes) {
     Seeds.fixedAndFresh(200, 50)
-        .forEach(
-            seed -> {
-              new FoundingSimulation(nodes, seed, false).run(300);
-              FoundingSimulation recoverable = new FoundingSimulation(nodes, seed, true);
-              recoverable.run(300);
-              recoverable.assertAllReturn();
-            });
+        .forEach(seed -> {
+          new FoundingSimulation(nodes, seed, false).run(300);
+          FoundingSimulation recoverable = new FoundingSimulation(nodes, seed, true);
+          recoverable.run(300);
+          recoverable.assertAllReturn();
+        });
   }
 }

@@ -149,10 +149,8 @@ final class FoundingSimulation {
       long left =
           nodes.stream()
               .filter(node -> node != this && members.contains(node.name))
-              .filter(
-                  node ->
-                      node.disk.stage() == Stage.JOINED
-                          || node.disk.id().equals(agreed.get(node.name)))
+              .filter(node ->
+                  node.disk.stage() == Stage.JOINED || node.disk.id().equals(agreed.get(node.name)))
               .count();
       return 2 * left > members.size();
     }

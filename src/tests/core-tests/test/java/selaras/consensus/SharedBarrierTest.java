@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 final class SharedBarrierTest {
   private final List<CompletableFuture<Void>> begun = new ArrayList<>();
   private final SharedBarrier shared =
-      new SharedBarrier(
-          () -> {
-            begun.add(new CompletableFuture<>());
-            return begun.get(begun.size() - 1);
-          });
+      new SharedBarrier(() -> {
+        begun.add(new CompletableFuture<>());
+        return begun.get(begun.size() - 1);
+      });
 
   @Test
   void await_duringAnotherBarrier_sharesTheNextOne() {
@@ -37,13 +36,12 @@ final class SharedBarrierTest {
   void await_barrierCannotStart_failsAndLaterOnesStartAgain() {
     AtomicInteger tries = new AtomicInteger();
     SharedBarrier failing =
-        new SharedBarrier(
-            () -> {
-              if (tries.getAndIncrement() == 0) {
-                throw new IllegalStateException("the log is closed");
-              }
-              return CompletableFuture.completedFuture(null);
-            });
+        new SharedBarrier(() -> {
+          if (tries.getAndIncrement() == 0) {
+            throw new IllegalStateException("the log is closed");
+          }
+          return CompletableFuture.completedFuture(null);
+        });
     assertThat(failing.await()).isCompletedExceptionally();
     assertThat(failing.await()).isCompleted();
   }

@@ -18,14 +18,13 @@ final class DiskVoteTest {
   /** Expects one move before each deadline, which is in seconds, and no other. */
   private static void assertMoves(DiskSimulation.Disks disks, int... deadlines) {
     Seeds.fixedAndFresh(2, 1)
-        .forEach(
-            seed -> {
-              List<Long> moves = new DiskSimulation(seed, 90, disks).moves;
-              assertThat(moves).hasSize(deadlines.length);
-              for (int i = 0; i < deadlines.length; i++) {
-                assertThat(moves.get(i)).isLessThan(deadlines[i] * 1000L);
-              }
-            });
+        .forEach(seed -> {
+          List<Long> moves = new DiskSimulation(seed, 90, disks).moves;
+          assertThat(moves).hasSize(deadlines.length);
+          for (int i = 0; i < deadlines.length; i++) {
+            assertThat(moves.get(i)).isLessThan(deadlines[i] * 1000L);
+          }
+        });
   }
 
   @ParameterizedTest

@@ -51,13 +51,12 @@ final class SyncProbeTest {
     var syncsAtAlert = new CompletableFuture<Integer>();
     try (var probe =
         new SyncProbe(() -> OptionalLong.of(syncs.incrementAndGet()), Optional::empty)) {
-      probe.start(
-          () -> {
-            if (rounds.incrementAndGet() == 5) {
-              syncsAtAlert.complete(syncs.get());
-            }
-            return rounds.get() == 4;
-          });
+      probe.start(() -> {
+        if (rounds.incrementAndGet() == 5) {
+          syncsAtAlert.complete(syncs.get());
+        }
+        return rounds.get() == 4;
+      });
       assertThat(syncsAtAlert).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(2);
     }
   }

@@ -19,13 +19,12 @@ class QueueHistoryTest {
     store.samples = new HistoryStore.Samples(List.of(samples), nowMinute * MINUTE);
     return new QueueHistory(store, Duration.ofMinutes(1))
         .of("q").stream()
-            .map(
-                it ->
-                    (it.isAfterGap() ? "gap " : "")
-                        + it.sample().atMillis() / MINUTE
-                        + " "
-                        + it.sample().depth()
-                        + it.rates().map(of -> " " + Math.round(of.produced() * 60)).orElse(""))
+            .map(it ->
+                (it.isAfterGap() ? "gap " : "")
+                    + it.sample().atMillis() / MINUTE
+                    + " "
+                    + it.sample().depth()
+                    + it.rates().map(of -> " " + Math.round(of.produced() * 60)).orElse(""))
             .toList();
   }
 

@@ -35,12 +35,11 @@ class PartitionOwnersTest {
     live = Set.of(ONE, TWO, THREE);
 
     assertThat(without).doesNotContainValue(TWO);
-    before.forEach(
-        (partition, owner) -> {
-          if (!owner.equals(TWO)) {
-            assertThat(without.get(partition)).isEqualTo(owner);
-          }
-        });
+    before.forEach((partition, owner) -> {
+      if (!owner.equals(TWO)) {
+        assertThat(without.get(partition)).isEqualTo(owner);
+      }
+    });
     assertThat(owners(ring)).isEqualTo(before);
   }
 

@@ -30,12 +30,11 @@ public final class ReceiveOverHttp {
     return hasResult
         .thenRun(subscription::endWait)
         .thenCompose(any -> subscription.end())
-        .thenApply(
-            ended -> {
-              JsonObject body = new JsonObject();
-              body.addProperty("success", true);
-              body.add("results", results);
-              return new Answer(200, body, Duration.ZERO, 0, 0);
-            });
+        .thenApply(ended -> {
+          JsonObject body = new JsonObject();
+          body.addProperty("success", true);
+          body.add("results", results);
+          return new Answer(200, body, Duration.ZERO, 0, 0);
+        });
   }
 }

@@ -57,11 +57,10 @@ public final class Seeds {
   private static String callingTest() {
     StackFrame outermost =
         StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .filter(it -> it.getClassName().matches("selaras\\..*(Test|IT)"))
-                        .reduce((inner, outer) -> outer))
+            .walk(frames ->
+                frames
+                    .filter(it -> it.getClassName().matches("selaras\\..*(Test|IT)"))
+                    .reduce((inner, outer) -> outer))
             .orElseThrow(() -> new IllegalStateException("not called by a test method"));
     return outermost.getClassName().replaceAll(".*\\.", "") + "#" + outermost.getMethodName();
   }

@@ -40,9 +40,8 @@ final class ForeignProvider {
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandFailure(jndiFile + " is not a properties file: " + e.getMessage());
     }
-    settings.replaceAll(
-        (key, value) ->
-            key.equals(Context.SECURITY_CREDENTIALS) ? value : value.toString().strip());
+    settings.replaceAll((key, value) ->
+        key.equals(Context.SECURITY_CREDENTIALS) ? value : value.toString().strip());
     if (!settings.containsKey(Context.INITIAL_CONTEXT_FACTORY)) {
       throw new CommandFailure(
           jndiFile + " has no line " + Context.INITIAL_CONTEXT_FACTORY + "=CLASS");

@@ -150,13 +150,12 @@ final class QueueBridge {
     List<JsonObject> sent = new ArrayList<>();
     do {
       try {
-        progress.advance(
-            present -> {
-              ProgressQueue.Step step = ids.step(present, batch);
-              sent.clear();
-              sent.addAll(step.messages());
-              return step;
-            });
+        progress.advance(present -> {
+          ProgressQueue.Step step = ids.step(present, batch);
+          sent.clear();
+          sent.addAll(step.messages());
+          return step;
+        });
         ids.stored();
         moved.addAndGet(sent.size());
         return true;

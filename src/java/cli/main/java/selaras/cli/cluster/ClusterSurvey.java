@@ -168,12 +168,11 @@ final class ClusterSurvey {
             Stream.of(witness.get().id()),
             peers().stream().map(peer -> JsonFields.text(peer, "node_id")))
         .sorted()
-        .map(
-            id ->
-                reports.stream()
-                    .filter(report -> report.id().equals(id))
-                    .max(knowledge)
-                    .orElseGet(() -> new NodeReport(URI.create("http://unknown"), id)))
+        .map(id ->
+            reports.stream()
+                .filter(report -> report.id().equals(id))
+                .max(knowledge)
+                .orElseGet(() -> new NodeReport(URI.create("http://unknown"), id)))
         .toList();
   }
 

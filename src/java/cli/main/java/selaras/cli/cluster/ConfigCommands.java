@@ -28,10 +28,9 @@ public final class ConfigCommands {
     String script =
         local
             .script()
-            .orElseThrow(
-                () ->
-                    CommandFailure.usage(
-                        "this needs the files of a node; run bin/selaras of a release"));
+            .orElseThrow(() ->
+                CommandFailure.usage(
+                    "this needs the files of a node; run bin/selaras of a release"));
     ProcessBuilder check = new ProcessBuilder("bash", script, "check").inheritIO();
     if (file != null) {
       check.environment().put("SELARAS_CONF", file.toString());

@@ -45,10 +45,8 @@ record DamageReport(List<NodeReport> members) {
 
   List<Item> items() {
     return members.stream()
-        .flatMap(
-            node ->
-                JsonFields.objects(damageOf(node), "reports").stream()
-                    .map(it -> new Item(node, it)))
+        .flatMap(node ->
+            JsonFields.objects(damageOf(node), "reports").stream().map(it -> new Item(node, it)))
         .toList();
   }
 

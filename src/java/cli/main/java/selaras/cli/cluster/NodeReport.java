@@ -136,10 +136,9 @@ final class NodeReport {
   /** Also counts a status that was requested in vain, since the node's state is then unknown. */
   Optional<String> problemOrSilence() {
     return problem()
-        .or(
-            () ->
-                Optional.of("serves locks, but has not reported its status")
-                    .filter(any -> statusMissing));
+        .or(() ->
+            Optional.of("serves locks, but has not reported its status")
+                .filter(any -> statusMissing));
   }
 
   /** Returns which copies of pages the node lacks. It serves all calls without them. */
@@ -169,10 +168,9 @@ final class NodeReport {
         .map(check -> JsonFields.text(check, "name"))
         .map(this::failureOf)
         .findFirst()
-        .or(
-            () ->
-                JsonFields.text(health, "status").equals("UP")
-                    ? Optional.empty()
-                    : Optional.of("is not ready"));
+        .or(() ->
+            JsonFields.text(health, "status").equals("UP")
+                ? Optional.empty()
+                : Optional.of("is not ready"));
   }
 }

@@ -50,14 +50,13 @@ final class PageReport {
       changes.add("The page stores differ (" + each + "). Give all nodes the same" + HELP);
     }
     nodesBy(status -> Stream.of(pagesText(status, "file_system")))
-        .forEach(
-            (type, nodes) -> {
-              if (ProductionChecks.VOLATILE.contains(type)) {
-                changes.add(
-                    "At %s, pages.dir is in memory or inside a container. Move it to a persistent disk."
-                        .formatted(nodes));
-              }
-            });
+        .forEach((type, nodes) -> {
+          if (ProductionChecks.VOLATILE.contains(type)) {
+            changes.add(
+                "At %s, pages.dir is in memory or inside a container. Move it to a persistent disk."
+                    .formatted(nodes));
+          }
+        });
     if (changes.isEmpty() && needed() > 0 && leastRoom().orElse(Long.MAX_VALUE) < LOW_SPACE_BYTES) {
       changes.add(
           summary() + " Add disk space before backlogs and job history run out of it" + HELP);

@@ -100,9 +100,8 @@ final class ProductionChecks {
     } else {
       add(OK, "members", members + " nodes tolerate the loss of " + members / 2 + ".");
     }
-    problems.forEach(
-        (node, problem) ->
-            add(CHANGE, "health", node + " is not ready (" + problem + "). Read its log."));
+    problems.forEach((node, problem) ->
+        add(CHANGE, "health", node + " is not ready (" + problem + "). Read its log."));
     if (problems.isEmpty()) {
       add(OK, "health", "All nodes are ready.");
     }
@@ -139,13 +138,12 @@ final class ProductionChecks {
         views.stream()
             .flatMap(redis -> warningsOf(redis))
             .filter(warning -> !PageReport.isAboutPages(warning))
-            .map(
-                it ->
-                    JsonFields.text(it, "setting")
-                        + " at "
-                        + JsonFields.text(it, "server")
-                        + ": "
-                        + JsonFields.text(it, "detail"))
+            .map(it ->
+                JsonFields.text(it, "setting")
+                    + " at "
+                    + JsonFields.text(it, "server")
+                    + ": "
+                    + JsonFields.text(it, "detail"))
             .distinct()
             .toList();
     warnings.forEach(warning -> add(CHANGE, "redis", warning));
@@ -158,20 +156,15 @@ final class ProductionChecks {
         .map(redis -> RISKS_OF_FORMS.get(JsonFields.text(redis, "form")))
         .filter(Objects::nonNull)
         .distinct()
-        .forEach(
-            risk ->
-                add(
-                    NOTE,
-                    "redis",
-                    risk + ": docs/reference/redis.md#fail-over-of-an-external-redis"));
+        .forEach(risk ->
+            add(NOTE, "redis", risk + ": docs/reference/redis.md#fail-over-of-an-external-redis"));
     statuses.stream()
         .flatMap(status -> FailoverReport.of(status).stream())
         .max(Comparator.comparingLong(FailoverReport::epoch))
-        .ifPresent(
-            failover -> {
-              checkFailover(failover);
-              checkRedisVersions(failover);
-            });
+        .ifPresent(failover -> {
+          checkFailover(failover);
+          checkRedisVersions(failover);
+        });
   }
 
   /** Leaves out why queues wait, which each node warns of and {@link #checkFailover} says once. */

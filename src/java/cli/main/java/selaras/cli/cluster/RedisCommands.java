@@ -69,11 +69,10 @@ public final class RedisCommands {
     }
     return survey
         .failoverWitness()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    "nothing to recover: the nodes do not choose the master of this Redis."
-                        + " See docs/operating/failures.md#redis-is-unreachable"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                "nothing to recover: the nodes do not choose the master of this Redis."
+                    + " See docs/operating/failures.md#redis-is-unreachable"));
   }
 
   private static CommandFailure nothingToRecover(FailoverReport report) {

@@ -23,10 +23,9 @@ record SyncReport(List<String> members, List<JsonObject> statuses) {
     statuses.stream()
         .flatMap(status -> JsonFields.objects(status, "disks").stream())
         .filter(it -> JsonFields.text(it, "node_id").equals(member))
-        .forEach(
-            it ->
-                disks.merge(
-                    JsonFields.text(it, "disk"), it, (one, other) -> isSlow(other) ? other : one));
+        .forEach(it ->
+            disks.merge(
+                JsonFields.text(it, "disk"), it, (one, other) -> isSlow(other) ? other : one));
     if (disks.isEmpty()) {
       return row("note", member + " has not reported its sync times.");
     }

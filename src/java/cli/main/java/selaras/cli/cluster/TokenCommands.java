@@ -69,10 +69,9 @@ public final class TokenCommands {
     Path file =
         Optional.ofNullable(given)
             .or(local::digestsFile)
-            .orElseThrow(
-                () ->
-                    CommandFailure.usage(
-                        "no node on this machine has a security.tokens.file; name one with --file"));
+            .orElseThrow(() ->
+                CommandFailure.usage(
+                    "no node on this machine has a security.tokens.file; name one with --file"));
     List<String> rules =
         rights == null ? List.of() : rights.stream().map(it -> rule(name, it)).toList();
     String word = roleOf(role, rules);

@@ -106,10 +106,9 @@ public final class TokenRightsCommand implements Runnable {
     JsonObject answer =
         cluster
             .find(asked == null ? path : asked.addTo(path))
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        "this node is older than 0.7, and does not support permissions"));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    "this node is older than 0.7, and does not support permissions"));
     if (answer.has("outdated")) {
       terminal.warning("the node cannot read its token file, and uses an earlier one; see its log");
     }

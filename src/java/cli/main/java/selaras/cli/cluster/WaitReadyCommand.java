@@ -63,9 +63,8 @@ public final class WaitReadyCommand implements Runnable {
       Optional<String> obstacle = obstacle(survey);
       if (obstacle.isEmpty()) {
         pages =
-            pages.or(
-                () ->
-                    Optional.of(new FreshPages(new NodeCalls(connection, ClusterSurvey.TIMEOUT))));
+            pages.or(() ->
+                Optional.of(new FreshPages(new NodeCalls(connection, ClusterSurvey.TIMEOUT))));
         obstacle = pages.orElseThrow().problemOf(awaited(survey));
       } else {
         pages = Optional.empty();
@@ -137,12 +136,11 @@ public final class WaitReadyCommand implements Runnable {
         .filter(id -> nodes.stream().noneMatch(node -> node.id().equals(id)))
         .map(id -> id + " is not a member")
         .findFirst()
-        .or(
-            () ->
-                nodes.stream()
-                    .filter(node -> behind(node) > 0)
-                    .map(node -> node.name() + " is " + behind(node) + " entries behind")
-                    .findFirst())
+        .or(() ->
+            nodes.stream()
+                .filter(node -> behind(node) > 0)
+                .map(node -> node.name() + " is " + behind(node) + " entries behind")
+                .findFirst())
         .or(() -> unreadyRedis(survey, nodes));
   }
 
@@ -153,11 +151,10 @@ public final class WaitReadyCommand implements Runnable {
     return survey.members().stream()
         .filter(member -> nodes.contains(member) || member.leads())
         .flatMap(member -> member.failover().stream())
-        .flatMap(
-            view ->
-                Stream.concat(
-                    nodes.stream().flatMap(node -> view.problemOf(node.id()).stream()),
-                    wanted.isEmpty() ? view.problems().stream() : Stream.empty()))
+        .flatMap(view ->
+            Stream.concat(
+                nodes.stream().flatMap(node -> view.problemOf(node.id()).stream()),
+                wanted.isEmpty() ? view.problems().stream() : Stream.empty()))
         .findFirst();
   }
 

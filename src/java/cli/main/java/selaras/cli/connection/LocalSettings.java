@@ -112,11 +112,10 @@ public final class LocalSettings {
             .map(X509Certificate::getIssuerX500Principal)
             .toList();
     return Stream.concat(get("RAFT_TLS_AUTHORITY").map(Path::of).stream(), own.stream())
-        .filter(
-            file ->
-                certificates(file)
-                    .filter(it -> it.getSubjectX500Principal().equals(it.getIssuerX500Principal()))
-                    .anyMatch(root -> issuers.contains(root.getSubjectX500Principal())))
+        .filter(file ->
+            certificates(file)
+                .filter(it -> it.getSubjectX500Principal().equals(it.getIssuerX500Principal()))
+                .anyMatch(root -> issuers.contains(root.getSubjectX500Principal())))
         .findFirst();
   }
 

@@ -80,11 +80,10 @@ public final class InitCommand implements Runnable {
       Trial.checkDirectory(out);
     }
     ClusterFiles files = new ClusterFiles(machines, ports, redisSetup(machines));
-    write(
-        folder -> {
-          terminal.progress("Creating the certificates");
-          files.writeTo(folder);
-        });
+    write(folder -> {
+      terminal.progress("Creating the certificates");
+      files.writeTo(folder);
+    });
     reportFolders(machines);
     reportNextSteps(machines);
   }

@@ -20,11 +20,9 @@ final class Template {
     try (InputStream in = Template.class.getResourceAsStream(name)) {
       return PLACE
           .matcher(new String(in.readAllBytes(), UTF_8))
-          .replaceAll(
-              place ->
-                  Matcher.quoteReplacement(
-                      Objects.requireNonNull(values.get(place.group(1)), place.group())
-                          .toString()));
+          .replaceAll(place ->
+              Matcher.quoteReplacement(
+                  Objects.requireNonNull(values.get(place.group(1)), place.group()).toString()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -70,7 +70,8 @@ final class NodeSet {
   void evict(NodePod pod) throws IOException, InterruptedException {
     String eviction =
         """
-        {"apiVersion":"policy/v1","kind":"Eviction","metadata":{"name":"%s"},"deleteOptions":%s}"""
+        {"apiVersion":"policy/v1","kind":"Eviction","metadata":{"name":"%s"},"deleteOptions":%s}\
+        """
             .formatted(pod.name(), unlessReplaced(pod));
     requireSuccess(call("POST", podsUrl + pod.name() + "/eviction", eviction));
   }

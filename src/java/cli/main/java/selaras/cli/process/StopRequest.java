@@ -9,12 +9,11 @@ public final class StopRequest {
 
   /** Takes over the signals. A second one ends the process at once. */
   public StopRequest() {
-    Signals.onEnding(
-        name -> {
-          if (!signal.compareAndSet(null, name)) {
-            Runtime.getRuntime().halt(Signals.exitStatus(name));
-          }
-        });
+    Signals.onEnding(name -> {
+      if (!signal.compareAndSet(null, name)) {
+        Runtime.getRuntime().halt(Signals.exitStatus(name));
+      }
+    });
   }
 
   public boolean isMade() {

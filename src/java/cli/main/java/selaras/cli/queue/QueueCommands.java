@@ -72,11 +72,9 @@ public final class QueueCommands {
   public static JsonObject existing(ClusterCalls cluster, String queue) {
     return cluster
         .find(path("", queue))
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitStatus.NOT_FOUND,
-                    "there is no queue " + queue + "; see: selaras queue list"));
+        .orElseThrow(() ->
+            new CommandFailure(
+                ExitStatus.NOT_FOUND, "there is no queue " + queue + "; see: selaras queue list"));
   }
 
   @Command(description = "Lists queues with their message counts.")

@@ -55,10 +55,9 @@ public final class TopicCommands {
 
   private static String queues(JsonObject topic) {
     return JsonFields.objects(topic, "subscriptions").stream()
-        .map(
-            it ->
-                JsonFields.text(it, "queue")
-                    + (it.has("filter") ? " if " + JsonFields.text(it, "filter") : ""))
+        .map(it ->
+            JsonFields.text(it, "queue")
+                + (it.has("filter") ? " if " + JsonFields.text(it, "filter") : ""))
         .collect(Collectors.joining(", "));
   }
 

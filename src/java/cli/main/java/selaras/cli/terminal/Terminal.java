@@ -143,16 +143,15 @@ public final class Terminal {
   static String escaped(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            letter -> {
-              if (letter == '\n') {
-                safe.append("\\n");
-              } else if (isUnsafe(letter)) {
-                safe.append("\\u").append(HexFormat.of().toHexDigits((char) letter));
-              } else {
-                safe.appendCodePoint(letter);
-              }
-            });
+        .forEach(letter -> {
+          if (letter == '\n') {
+            safe.append("\\n");
+          } else if (isUnsafe(letter)) {
+            safe.append("\\u").append(HexFormat.of().toHexDigits((char) letter));
+          } else {
+            safe.appendCodePoint(letter);
+          }
+        });
     return safe.toString();
   }
 

@@ -63,15 +63,14 @@ public final class BatchCommit {
         work,
         "receipts",
         leased.stream()
-            .map(
-                it ->
-                    JsonFields.of(
-                        "queue",
-                        from,
-                        "receipt",
-                        it.get("receipt"),
-                        "moved",
-                        it.has("job_id") ? true : null))
+            .map(it ->
+                JsonFields.of(
+                    "queue",
+                    from,
+                    "receipt",
+                    it.get("receipt"),
+                    "moved",
+                    it.has("job_id") ? true : null))
             .toList());
     Answer answer = cluster.attempt(id -> ApiCall.post(Route.TRANSACTION.of(id), work));
     if (answer.status() == 409 && ++losses < MAX_LOSSES) {

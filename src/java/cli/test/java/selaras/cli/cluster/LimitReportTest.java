@@ -43,10 +43,9 @@ final class LimitReportTest {
   void noAnswer_isNotTakenForGoodNews() {
     LimitReport report =
         LimitReport.ask(
-            List.of(
-                path -> {
-                  throw new IOException("timed out");
-                }));
+            List.of(path -> {
+              throw new IOException("timed out");
+            }));
 
     assertThat(report.lines())
         .containsExactly("The limits of the queues were not checked (timed out).");

@@ -70,14 +70,13 @@ public final class CacheBreaker {
 
   private void sendProbe() {
     observe(probe)
-        .whenComplete(
-            (answer, failure) -> {
-              isProbing.set(false);
-              probeAfter(PROBE_PAUSE);
-              if (failure != null && !tasks.isClosed() && logLimit.allows(System.nanoTime())) {
-                String text = "the cache is bypassed until it responds again: {0}";
-                LOG.log(Level.WARNING, text, failure.getMessage());
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          isProbing.set(false);
+          probeAfter(PROBE_PAUSE);
+          if (failure != null && !tasks.isClosed() && logLimit.allows(System.nanoTime())) {
+            String text = "the cache is bypassed until it responds again: {0}";
+            LOG.log(Level.WARNING, text, failure.getMessage());
+          }
+        });
   }
 }

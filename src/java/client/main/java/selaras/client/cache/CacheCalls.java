@@ -103,11 +103,10 @@ public final class CacheCalls {
     watch.start();
     // the watch belongs to the principal that has opened it, and the token may have changed since
     return readAndKeep(keys, body, true, timeouts)
-        .thenCompose(
-            answer ->
-                answer.isProblem("not-yours")
-                    ? readAndKeep(keys, body, false, timeouts)
-                    : CompletableFuture.completedFuture(answer));
+        .thenCompose(answer ->
+            answer.isProblem("not-yours")
+                ? readAndKeep(keys, body, false, timeouts)
+                : CompletableFuture.completedFuture(answer));
   }
 
   private CompletableFuture<Answer> readAndKeep(
@@ -144,19 +143,18 @@ public final class CacheCalls {
   static CompletableFuture<Answer> after(
       CompletableFuture<Answer> call, Consumer<Optional<Answer>> step) {
     CompletableFuture<Answer> result = new CompletableFuture<>();
-    call.whenComplete(
-        (answer, failure) -> {
-          try {
-            step.accept(Optional.ofNullable(answer));
-          } catch (RuntimeException | Error e) {
-            result.completeExceptionally(e);
-          }
-          if (failure == null) {
-            result.complete(answer);
-          } else {
-            result.completeExceptionally(failure);
-          }
-        });
+    call.whenComplete((answer, failure) -> {
+      try {
+        step.accept(Optional.ofNullable(answer));
+      } catch (RuntimeException | Error e) {
+        result.completeExceptionally(e);
+      }
+      if (failure == null) {
+        result.complete(answer);
+      } else {
+        result.completeExceptionally(failure);
+      }
+    });
     result.whenComplete((answer, failure) -> call.cancel(true));
     return result;
   }
@@ -164,17 +162,16 @@ public final class CacheCalls {
   /** Returns the statistics of the copies, or empty if none are kept. */
   public Optional<LocalCacheStatistics> statistics() {
     return Optional.ofNullable(copies)
-        .map(
-            its ->
-                new LocalCacheStatistics(
-                    its.capacity(),
-                    its.size(),
-                    hits.sum(),
-                    misses.sum(),
-                    its.puts(),
-                    its.evictions(),
-                    its.invalidations(),
-                    watch.age()));
+        .map(its ->
+            new LocalCacheStatistics(
+                its.capacity(),
+                its.size(),
+                hits.sum(),
+                misses.sum(),
+                its.puts(),
+                its.evictions(),
+                its.invalidations(),
+                watch.age()));
   }
 
   /** Drops all copies for good. The future completes when no write waits for this client. */

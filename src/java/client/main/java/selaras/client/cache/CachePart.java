@@ -153,14 +153,10 @@ public final class CachePart {
         }
         Optional<Object> present =
             ownContent(found)
-                .flatMap(
-                    its ->
-                        value(found, its)
-                            .or(
-                                () ->
-                                    client
-                                        .json()
-                                        .read(key, found.entry(), its.json(), Object.class)));
+                .flatMap(its ->
+                    value(found, its)
+                        .or(() ->
+                            client.json().read(key, found.entry(), its.json(), Object.class)));
         if (present.isPresent()) {
           return present;
         }

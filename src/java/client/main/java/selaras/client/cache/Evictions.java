@@ -141,13 +141,12 @@ public final class Evictions {
   private CompletableFuture<?> remove(String key) {
     return remove
         .apply(key)
-        .whenComplete(
-            (done, failure) -> {
-              if (!Outages.explain(
-                  failure instanceof CompletionException ? failure.getCause() : failure)) {
-                areRemovalsFailing = false;
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (!Outages.explain(
+              failure instanceof CompletionException ? failure.getCause() : failure)) {
+            areRemovalsFailing = false;
+          }
+        });
   }
 
   /** Evicts keys in the background. Until then this client does not read them. */

@@ -113,11 +113,10 @@ public final class NamedEntries {
         () -> calls.read(List.of(generationKey(), key), isStrict, timeouts);
     return (isStrict ? read.get() : calls.breaker().guard(read))
         .exceptionally(noAnswer -> null)
-        .thenCompose(
-            answer ->
-                answer == null || answer.status() == TOO_MANY
-                    ? CompletableFuture.completedFuture(Found.nothing(key))
-                    : found(key, StoredValue.allOf(successful.apply(answer)), timeouts, attempt));
+        .thenCompose(answer ->
+            answer == null || answer.status() == TOO_MANY
+                ? CompletableFuture.completedFuture(Found.nothing(key))
+                : found(key, StoredValue.allOf(successful.apply(answer)), timeouts, attempt));
   }
 
   private static Found found(String key, StoredValue generation, StoredValue entry) {
@@ -135,15 +134,13 @@ public final class NamedEntries {
     String next = Names.random();
     JsonObject first = body(generationKey(), new JsonPrimitive(next), generation.version());
     return writeOrLog(first, timeouts)
-        .thenCompose(
-            outcome -> {
-              if (outcome == Written.CONFLICT && attempt < MAX_ATTEMPTS) {
-                return read(key, true, timeouts, attempt + 1); // another reader was faster
-              }
-              Optional<String> begun = Optional.of(next).filter(id -> outcome == Written.STORED);
-              return CompletableFuture.completedFuture(
-                  new Found(key, begun, entry, Optional.empty()));
-            });
+        .thenCompose(outcome -> {
+          if (outcome == Written.CONFLICT && attempt < MAX_ATTEMPTS) {
+            return read(key, true, timeouts, attempt + 1); // another reader was faster
+          }
+          Optional<String> begun = Optional.of(next).filter(id -> outcome == Written.STORED);
+          return CompletableFuture.completedFuture(new Found(key, begun, entry, Optional.empty()));
+        });
   }
 
   private static Optional<Content> content(JsonElement value, String generation) {
@@ -207,16 +204,15 @@ public final class NamedEntries {
   private CompletableFuture<Written> writeOrLog(JsonObject body, CallTimeouts timeouts) {
     return calls
         .send(member(body, "key"), ApiCall.post(Route.CACHE_PUT.of(), body), timeouts)
-        .handle(
-            (answer, failure) -> {
-              if (answer != null && (answer.isSuccess() || answer.isProblem("version-conflict"))) {
-                return answer.isSuccess() ? Written.STORED : Written.CONFLICT;
-              }
-              if (logLimit.allows(System.nanoTime())) {
-                String why = answer == null ? failure.getMessage() : answer.description();
-                LOG.log(Level.WARNING, "{0} is not cached: {1}", member(body, "key"), why);
-              }
-              return Written.FAILED;
-            });
+        .handle((answer, failure) -> {
+          if (answer != null && (answer.isSuccess() || answer.isProblem("version-conflict"))) {
+            return answer.isSuccess() ? Written.STORED : Written.CONFLICT;
+          }
+          if (logLimit.allows(System.nanoTime())) {
+            String why = answer == null ? failure.getMessage() : answer.description();
+            LOG.log(Level.WARNING, "{0} is not cached: {1}", member(body, "key"), why);
+          }
+          return Written.FAILED;
+        });
   }
 }

@@ -136,14 +136,13 @@ public final class OverdueEvictions {
   private void retryBatch(CompletableFuture<Void> ended) {
     List<CompletableFuture<Boolean>> calls = nextBatch().stream().map(this::retry).toList();
     CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
-        .thenRun(
-            () -> {
-              if (calls.stream().anyMatch(CompletableFuture::join)) {
-                tasks.executor().execute(() -> retryBatch(ended));
-              } else {
-                ended.complete(null);
-              }
-            });
+        .thenRun(() -> {
+          if (calls.stream().anyMatch(CompletableFuture::join)) {
+            tasks.executor().execute(() -> retryBatch(ended));
+          } else {
+            ended.complete(null);
+          }
+        });
   }
 
   private synchronized List<String> nextBatch() {
@@ -177,15 +176,14 @@ public final class OverdueEvictions {
     }
     return remove
         .apply(key)
-        .handle(
-            (done, failure) -> {
-              if (failure == null) {
-                tokens.remove(key, token);
-              } else {
-                warn(key, failure.getMessage());
-              }
-              return failure == null;
-            });
+        .handle((done, failure) -> {
+          if (failure == null) {
+            tokens.remove(key, token);
+          } else {
+            warn(key, failure.getMessage());
+          }
+          return failure == null;
+        });
   }
 
   /** Logs the evictions that a closing client leaves undone. */

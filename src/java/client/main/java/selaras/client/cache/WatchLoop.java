@@ -198,23 +198,21 @@ final class WatchLoop {
               () -> transport.send(call, timeouts),
               call.route() == Route.OPEN_WATCH ? 1 : MAX_ATTEMPTS)
           .thenAccept(next)
-          .exceptionally(
-              failure -> {
-                warn("" + failure.getCause());
-                delayedTasks.after(AFTER_FAILURE, again);
-                return null;
-              });
+          .exceptionally(failure -> {
+            warn("" + failure.getCause());
+            delayedTasks.after(AFTER_FAILURE, again);
+            return null;
+          });
     }
   }
 
   private static CompletableFuture<Answer> untilFound(
       Supplier<CompletableFuture<Answer>> call, int attempts) {
     return call.get()
-        .thenCompose(
-            answer ->
-                answer.status() == 404 && attempts > 1
-                    ? untilFound(call, attempts - 1)
-                    : CompletableFuture.completedFuture(answer));
+        .thenCompose(answer ->
+            answer.status() == 404 && attempts > 1
+                ? untilFound(call, attempts - 1)
+                : CompletableFuture.completedFuture(answer));
   }
 
   /** Returns by how much a hit can be older than Redis now, or empty if none is served. */

@@ -68,11 +68,10 @@ final class ContextSnapshot implements HandlerContext {
     for (int attempt = 1; !hasBegun.get(); attempt++) {
       try {
         copy()
-            .execute(
-                () -> {
-                  hasBegun.set(true);
-                  task.run();
-                });
+            .execute(() -> {
+              hasBegun.set(true);
+              task.run();
+            });
       } catch (RuntimeException e) {
         if (hasBegun.get() || attempt == SETUP_ATTEMPTS) {
           throw e;

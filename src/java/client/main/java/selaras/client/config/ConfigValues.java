@@ -41,11 +41,10 @@ public final class ConfigValues {
 
   private static ConfigValues ofProcess(Throwable reason) {
     LOG.log(Level.DEBUG, "the server offers no MicroProfile Config", reason);
-    return new ConfigValues(
-        key ->
-            Optional.ofNullable(System.getProperty(key))
-                .or(() -> variable(key))
-                .filter(value -> !value.isBlank()));
+    return new ConfigValues(key ->
+        Optional.ofNullable(System.getProperty(key))
+            .or(() -> variable(key))
+            .filter(value -> !value.isBlank()));
   }
 
   /** Tries the same three names as MicroProfile Config. */

@@ -16,14 +16,13 @@ public interface HandlerContext extends Executor {
   /** Runs a task and rethrows its exception, which the container would otherwise wrap. */
   default void call(Task task) throws Exception {
     AtomicReference<Throwable> thrown = new AtomicReference<>();
-    execute(
-        () -> {
-          try {
-            task.run();
-          } catch (Exception | Error e) {
-            thrown.set(e);
-          }
-        });
+    execute(() -> {
+      try {
+        task.run();
+      } catch (Exception | Error e) {
+        thrown.set(e);
+      }
+    });
     if (thrown.get() instanceof Error error) {
       throw error;
     }

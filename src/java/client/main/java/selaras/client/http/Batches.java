@@ -18,20 +18,18 @@ public final class Batches {
     CompletableFuture<Answer> checked = new CompletableFuture<>();
     try {
       CompletableFuture<Answer> sent = call.get();
-      checked.whenComplete(
-          (answer, failure) -> {
-            if (checked.isCancelled()) {
-              sent.cancel(true);
-            }
-          });
-      sent.whenComplete(
-          (answer, failure) -> {
-            if (failure == null) {
-              completeIfWhole(checked, answer, entries);
-            } else {
-              checked.completeExceptionally(failure);
-            }
-          });
+      checked.whenComplete((answer, failure) -> {
+        if (checked.isCancelled()) {
+          sent.cancel(true);
+        }
+      });
+      sent.whenComplete((answer, failure) -> {
+        if (failure == null) {
+          completeIfWhole(checked, answer, entries);
+        } else {
+          checked.completeExceptionally(failure);
+        }
+      });
     } catch (RuntimeException | Error e) {
       checked.completeExceptionally(failure(e, entries));
     }

@@ -121,14 +121,13 @@ public final class DelayedTasks implements AutoCloseable {
     dueAtClose.add(due);
     Future<?> timed =
         timer.schedule(() -> due.complete(null), time.toNanos(), TimeUnit.NANOSECONDS);
-    due.whenComplete(
-        (done, cancelled) -> {
-          dueAtClose.remove(due);
-          timed.cancel(false);
-          if (cancelled == null) {
-            step.run();
-          }
-        });
+    due.whenComplete((done, cancelled) -> {
+      dueAtClose.remove(due);
+      timed.cancel(false);
+      if (cancelled == null) {
+        step.run();
+      }
+    });
     if (isClosed()) {
       due.complete(null);
     }

@@ -118,15 +118,14 @@ public final class HttpTransport implements Transport {
             answers.stream()
                 .map(each -> each.thenAccept(answer -> completeIfSuccess(result, answer)))
                 .toArray(CompletableFuture[]::new))
-        .whenComplete(
-            (all, failure) -> {
-              if (failure == null) {
-                result.complete(answers.get(0).join());
-              } else {
-                result.completeExceptionally(
-                    new NoAnswerException(call + ": " + failure.getCause(), true));
-              }
-            });
+        .whenComplete((all, failure) -> {
+          if (failure == null) {
+            result.complete(answers.get(0).join());
+          } else {
+            result.completeExceptionally(
+                new NoAnswerException(call + ": " + failure.getCause(), true));
+          }
+        });
     return result;
   }
 

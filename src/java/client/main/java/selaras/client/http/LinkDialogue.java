@@ -44,11 +44,10 @@ final class LinkDialogue implements Dialogue {
     exchange.response().whenComplete(this::ended);
     Duration patience = transport.nodes.all().size() == 1 ? LONG_PATIENCE : PATIENCE;
     bound = transport.delayedTasks.after(patience, this::failIfUnsent);
-    end.whenComplete(
-        (answer, failure) -> {
-          bound.cancel(false);
-          exchange.response().cancel(true);
-        });
+    end.whenComplete((answer, failure) -> {
+      bound.cancel(false);
+      exchange.response().cancel(true);
+    });
   }
 
   private void failIfUnsent() {

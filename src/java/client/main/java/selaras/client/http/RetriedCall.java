@@ -87,12 +87,11 @@ final class RetriedCall {
   CompletableFuture<Answer> start() {
     result.whenComplete((answer, failed) -> end());
     turn.enter();
-    locked(
-        () -> {
-          if (turn.isInLine()) {
-            after(turn.queued(), this::checkLine);
-          }
-        });
+    locked(() -> {
+      if (turn.isInLine()) {
+        after(turn.queued(), this::checkLine);
+      }
+    });
     return result;
   }
 
@@ -109,13 +108,12 @@ final class RetriedCall {
 
   private void begin() {
     boolean hasBegun =
-        locked(
-            () -> {
-              firstSent = now();
-              turn.take(firstSent);
-              order = transport.order(call, firstSent);
-              restart();
-            });
+        locked(() -> {
+          firstSent = now();
+          turn.take(firstSent);
+          order = transport.order(call, firstSent);
+          restart();
+        });
     if (!hasBegun) {
       transport.slots(kind).leave(); // the call has failed before its turn
     }

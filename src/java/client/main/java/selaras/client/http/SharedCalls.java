@@ -216,14 +216,13 @@ public final class SharedCalls<T> {
     }
     long begun = nanos.getAsLong();
     CompletableFuture<Answer> sent = call(batch);
-    sent.whenComplete(
-        (answer, failure) -> {
-          try {
-            sendNext(failure == null ? batch.size() : 0, nanos.getAsLong() - begun);
-          } finally {
-            answered(batch, answer, failure);
-          }
-        });
+    sent.whenComplete((answer, failure) -> {
+      try {
+        sendNext(failure == null ? batch.size() : 0, nanos.getAsLong() - begun);
+      } finally {
+        answered(batch, answer, failure);
+      }
+    });
   }
 
   private static Future<?> cancelled(Future<?> task) {

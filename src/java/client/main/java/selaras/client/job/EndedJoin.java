@@ -20,13 +20,12 @@ public record EndedJoin(
   static Optional<EndedJoin> of(
       JobClient calls, String queue, String messageId, Map<String, Object> properties) {
     return Optional.ofNullable(properties.get(PROPERTY + "id"))
-        .map(
-            id ->
-                new EndedJoin(
-                    new JoinHandle(calls, queue, id.toString(), messageId),
-                    JobInfo.State.of((String) properties.get(PROPERTY + "state")),
-                    Optional.ofNullable((String) properties.get(PROPERTY + "reason")),
-                    PartCounts.of(name -> (Long) properties.get(PROPERTY + name))));
+        .map(id ->
+            new EndedJoin(
+                new JoinHandle(calls, queue, id.toString(), messageId),
+                JobInfo.State.of((String) properties.get(PROPERTY + "state")),
+                Optional.ofNullable((String) properties.get(PROPERTY + "reason")),
+                PartCounts.of(name -> (Long) properties.get(PROPERTY + name))));
   }
 
   /** Returns whether the join was sealed and all its parts have succeeded. */

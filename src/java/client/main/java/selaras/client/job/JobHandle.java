@@ -145,9 +145,8 @@ public sealed class JobHandle permits JoinHandle {
             .supplier(() -> calls.<T>result(toString(), ended(wait, timeout), type));
     CompletableFuture<T> result = new CompletableFuture<>();
     // not on the thread that reads all responses, since the callbacks of a program may block
-    wait.whenComplete(
-        (answer, failure) ->
-            result.completeAsync(value, calls.messaging.delayedTasks().executor()));
+    wait.whenComplete((answer, failure) ->
+        result.completeAsync(value, calls.messaging.delayedTasks().executor()));
     result.whenComplete((any, failure) -> wait.cancel(true));
     return result;
   }

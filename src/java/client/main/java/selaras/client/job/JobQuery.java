@@ -114,12 +114,10 @@ public final class JobQuery {
     return RerunSummary.of(
         rows(matches, 1)
             .findFirst()
-            .map(
-                newest ->
-                    newest.get(newest.has("ended_at") ? "ended_at" : "created_at").getAsLong())
-            .map(
-                until ->
-                    new Target("/jobs/{}/rerun", List.of(queue), list.query()).with("until", until))
+            .map(newest ->
+                newest.get(newest.has("ended_at") ? "ended_at" : "created_at").getAsLong())
+            .map(until ->
+                new Target("/jobs/{}/rerun", List.of(queue), list.query()).with("until", until))
             .map(it -> pages(it, ApiCall::post).toList())
             .orElse(List.of()));
   }

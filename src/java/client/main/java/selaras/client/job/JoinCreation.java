@@ -40,12 +40,8 @@ final class JoinCreation {
 
   /** Only one join can have a last step with a given id, so that id names the join too. */
   private static Optional<String> nameOf(JoinOptions options) {
-    return options.id.or(
-        () ->
-            options
-                .lastStep
-                .flatMap(step -> step.options().ownId())
-                .map(own -> beside(own, "join")));
+    return options.id.or(() ->
+        options.lastStep.flatMap(step -> step.options().ownId()).map(own -> beside(own, "join")));
   }
 
   /** Returns an id in the partition that the last step needs. */

@@ -48,10 +48,9 @@ public final class JoinHandle extends JobHandle {
   public JobHandle lastStep() {
     String id =
         lastStepId
-            .or(
-                () ->
-                    Optional.ofNullable(read().getAsJsonObject("join"))
-                        .flatMap(join -> JobInfo.text(join, "job_id")))
+            .or(() ->
+                Optional.ofNullable(read().getAsJsonObject("join"))
+                    .flatMap(join -> JobInfo.text(join, "job_id")))
             .orElseThrow(() -> new IllegalStateException(this + " sends no job when it ends"));
     return calls.job(queue(), id, this::isDuplicate);
   }

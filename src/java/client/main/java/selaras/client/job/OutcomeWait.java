@@ -80,11 +80,10 @@ final class OutcomeWait {
     CompletableFuture<Boolean> slot = calls.waits.requestRead(isFirst);
     Future<?> deadline =
         calls.messaging.delayedTasks().afterOrAtClose(left(), () -> slot.complete(false));
-    slot.thenAccept(
-        hasSlot -> {
-          deadline.cancel(false);
-          send(Duration.ZERO, hasSlot ? calls.waits::endRead : () -> {});
-        });
+    slot.thenAccept(hasSlot -> {
+      deadline.cancel(false);
+      send(Duration.ZERO, hasSlot ? calls.waits::endRead : () -> {});
+    });
   }
 
   private void send(Duration wait, Runnable releaseSlot) {
@@ -101,15 +100,14 @@ final class OutcomeWait {
     if (result.isDone()) {
       sent.cancel(true);
     }
-    sent.whenComplete(
-        (answer, failure) -> {
-          releaseSlot.run();
-          if (failure == null && answer.isNotFound()) {
-            calls.unsent().resolve(job, answer).whenComplete((it, e) -> takeOrFail(it, e, false));
-          } else {
-            takeOrFail(answer, failure, !wait.isZero());
-          }
-        });
+    sent.whenComplete((answer, failure) -> {
+      releaseSlot.run();
+      if (failure == null && answer.isNotFound()) {
+        calls.unsent().resolve(job, answer).whenComplete((it, e) -> takeOrFail(it, e, false));
+      } else {
+        takeOrFail(answer, failure, !wait.isZero());
+      }
+    });
   }
 
   private void takeOrFail(Answer answer, Throwable failure, boolean hasWaited) {

@@ -91,11 +91,10 @@ public final class UnsentJobs {
       return CompletableFuture.completedFuture(answer);
     }
     return find(job.names().get(0), job.names().get(1))
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedFuture(waiting(found.get(), answer))
-                    : messaging.transport().send(ApiCall.get(job), CallTimeouts.of(READ_TIMEOUT)));
+        .thenCompose(found ->
+            found.isPresent()
+                ? CompletableFuture.completedFuture(waiting(found.get(), answer))
+                : messaging.transport().send(ApiCall.get(job), CallTimeouts.of(READ_TIMEOUT)));
   }
 
   private CompletableFuture<Optional<Unsent>> find(String queue, String id) {
@@ -103,10 +102,9 @@ public final class UnsentJobs {
     for (Source source : sources) {
       any = any.thenCombine(source.find(queue, id), (one, other) -> one.or(() -> other));
     }
-    return any.exceptionally(
-        failure -> {
-          throw new NoAnswerException("the outbox cannot be read: " + failure.getMessage(), false);
-        });
+    return any.exceptionally(failure -> {
+      throw new NoAnswerException("the outbox cannot be read: " + failure.getMessage(), false);
+    });
   }
 
   private static Answer waiting(Unsent job, Answer notFound) {

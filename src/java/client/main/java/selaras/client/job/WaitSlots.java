@@ -60,13 +60,12 @@ final class WaitSlots {
    * Passes the slot on, from another thread, since reads that fail at once would otherwise nest.
    */
   void endRead() {
-    executor.execute(
-        () -> {
-          CompletableFuture<Boolean> next = nextRead();
-          while (next != null && !next.complete(true)) {
-            next = nextRead();
-          }
-        });
+    executor.execute(() -> {
+      CompletableFuture<Boolean> next = nextRead();
+      while (next != null && !next.complete(true)) {
+        next = nextRead();
+      }
+    });
   }
 
   private synchronized CompletableFuture<Boolean> nextRead() {

@@ -86,16 +86,15 @@ final class InMemoryJoin {
 
   /** Returns the latest run of its last step, if that is a job and has a record. */
   Optional<JobRecord> lastStep() {
-    return held.flatMap(
-        step ->
-            job.book.latestRunOf(
-                step,
-                rerun ->
-                    sent.isPresent()
-                        && rerun
-                            .sent()
-                            .filter(it -> it.content.lineage.equals(sent.get().content.lineage))
-                            .isPresent()));
+    return held.flatMap(step ->
+        job.book.latestRunOf(
+            step,
+            rerun ->
+                sent.isPresent()
+                    && rerun
+                        .sent()
+                        .filter(it -> it.content.lineage.equals(sent.get().content.lineage))
+                        .isPresent()));
   }
 
   String messageId() {

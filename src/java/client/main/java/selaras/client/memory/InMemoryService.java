@@ -54,14 +54,13 @@ public final class InMemoryService {
   /** Starts a call. To cancel it, cancel the future and then call {@link #callCancelled}. */
   CompletableFuture<Reply> call(ApiCall call) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
-    step(
-        now -> {
-          try {
-            carryOut(CallArguments.of(call), answer, now);
-          } catch (Refusal refusal) {
-            answer.complete(refusal.reply());
-          }
-        });
+    step(now -> {
+      try {
+        carryOut(CallArguments.of(call), answer, now);
+      } catch (Refusal refusal) {
+        answer.complete(refusal.reply());
+      }
+    });
     return answer;
   }
 

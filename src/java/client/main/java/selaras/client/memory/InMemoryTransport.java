@@ -56,13 +56,12 @@ public final class InMemoryTransport implements Transport {
     reply.thenAcceptAsync(
         its -> answer.complete(new Answer(its.status(), its.body(), Duration.ZERO, sent, sent)),
         executor);
-    answer.whenComplete(
-        (its, failure) -> {
-          open.remove(answer);
-          if (failure != null) {
-            answer.endCall();
-          }
-        });
+    answer.whenComplete((its, failure) -> {
+      open.remove(answer);
+      if (failure != null) {
+        answer.endCall();
+      }
+    });
     return answer;
   }
 
@@ -119,8 +118,7 @@ public final class InMemoryTransport implements Transport {
   public void close() {
     closed = true;
     listeners.forEach(EventListener::close);
-    open.forEach(
-        answer ->
-            answer.completeExceptionally(new NoAnswerException("the client is closed", true)));
+    open.forEach(answer ->
+        answer.completeExceptionally(new NoAnswerException("the client is closed", true)));
   }
 }

@@ -103,9 +103,8 @@ final class JobBook {
   String rerun(String id, MessageContent letter) {
     boolean isSameJob =
         find(id)
-            .map(
-                it ->
-                    it.sent().filter(its -> its.content.lineage.equals(letter.lineage)).isPresent())
+            .map(it ->
+                it.sent().filter(its -> its.content.lineage.equals(letter.lineage)).isPresent())
             .orElse(true);
     return isSameJob && !nextRuns.containsKey(id) ? addRun(id, letter.lineage) : rerunId(id);
   }
@@ -132,11 +131,8 @@ final class JobBook {
     return LongStream.iterate(
             rerun.matches() ? Long.parseLong(rerun.group(2)) + 1 : 1, it -> it + 1)
         .mapToObj(it -> stem + "~rerun-" + it)
-        .filter(
-            it ->
-                !records.containsKey(it)
-                    && !nextRuns.containsKey(it)
-                    && !previousRuns.containsKey(it))
+        .filter(it ->
+            !records.containsKey(it) && !nextRuns.containsKey(it) && !previousRuns.containsKey(it))
         .findFirst()
         .orElseThrow();
   }
@@ -165,12 +161,11 @@ final class JobBook {
     Stream.concat(nextRuns.keySet().stream(), previousRuns.keySet().stream())
         .filter(id -> find(id).or(() -> find(latestRun(id))).isEmpty())
         .toList()
-        .forEach(
-            id -> {
-              nextRuns.remove(id);
-              previousRuns.remove(id);
-              firstRuns.remove(id);
-            });
+        .forEach(id -> {
+          nextRuns.remove(id);
+          previousRuns.remove(id);
+          firstRuns.remove(id);
+        });
   }
 
   /** Returns the time at which the next record is to be removed. */

@@ -37,9 +37,8 @@ final class JobCalls {
     JobRecord job =
         queues
             .job(name)
-            .orElseThrow(
-                () ->
-                    Refusal.notFound("no such job; a record ends job_retention_ms after its job"));
+            .orElseThrow(() ->
+                Refusal.notFound("no such job; a record ends job_retention_ms after its job"));
     if (call.method().equals("GET")) {
       waiters.add(new Waiter(name.queue(), job, until, answer));
     } else if (call.lastSegment("verb").equals("rerun")) {

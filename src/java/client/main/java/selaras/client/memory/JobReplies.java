@@ -37,11 +37,10 @@ record JobReplies(long epoch) {
     job.book.previousRun(job.id).ifPresent(it -> json.addProperty("rerun_of", it));
     job.book
         .nextRun(job.id)
-        .ifPresent(
-            it -> {
-              json.addProperty("rerun_as", it);
-              json.addProperty("latest_run", job.book.latestRun(it));
-            });
+        .ifPresent(it -> {
+          json.addProperty("rerun_as", it);
+          json.addProperty("latest_run", job.book.latestRun(it));
+        });
     job.book.firstRun(job.id).ifPresent(it -> json.add("first_run", firstRun(it)));
     JsonArray joins = new JsonArray();
     job.partOf().forEach(it -> joins.add(it.name.json()));

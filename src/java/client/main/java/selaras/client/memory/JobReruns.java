@@ -120,12 +120,11 @@ final class JobReruns {
   private Optional<JobKey> partWithoutInput(InMemoryJoin join, Set<JobKey> seen) {
     return join.parts.after(0).stream()
         .filter(it -> it.isOpen() || it.hasFailed())
-        .flatMap(
-            part ->
-                latestRunOf(part, join)
-                    .map(it -> withoutInput(new JobKey(part.name().queue(), it.id), it, seen))
-                    .orElse(Optional.of(part.name()))
-                    .stream())
+        .flatMap(part ->
+            latestRunOf(part, join)
+                .map(it -> withoutInput(new JobKey(part.name().queue(), it.id), it, seen))
+                .orElse(Optional.of(part.name()))
+                .stream())
         .findFirst();
   }
 
@@ -135,10 +134,9 @@ final class JobReruns {
     return queues
         .find(part.name().queue())
         .map(InMemoryQueue::jobs)
-        .flatMap(
-            book ->
-                book.latestRunOf(
-                    part.job(), rerun -> book.firstRun(rerun.id).filter(isItsFirst).isPresent()));
+        .flatMap(book ->
+            book.latestRunOf(
+                part.job(), rerun -> book.firstRun(rerun.id).filter(isItsFirst).isPresent()));
   }
 
   /**
@@ -147,18 +145,16 @@ final class JobReruns {
    */
   private Optional<InMemoryJoin> failedJoinOf(JobRecord job) {
     return job.join()
-        .or(
-            () ->
-                job.book.all().stream()
-                    .flatMap(it -> it.join().stream())
-                    .filter(it -> isLastStep(job, it))
-                    .findFirst())
+        .or(() ->
+            job.book.all().stream()
+                .flatMap(it -> it.join().stream())
+                .filter(it -> isLastStep(job, it))
+                .findFirst())
         .filter(it -> it.isSealed() && it.job.isUnsuccessful() && !it.job.isCancelled())
-        .filter(
-            it ->
-                it.terms.message().flatMap(MessageContent::jobId).isEmpty()
-                    || it.lastStep().isPresent()
-                    || letterOfLastStep(it).isPresent());
+        .filter(it ->
+            it.terms.message().flatMap(MessageContent::jobId).isEmpty()
+                || it.lastStep().isPresent()
+                || letterOfLastStep(it).isPresent());
   }
 
   private static boolean isLastStep(JobRecord job, InMemoryJoin join) {
@@ -203,10 +199,9 @@ final class JobReruns {
         .movedTo
         .map(queue -> new Letter(queue, failed.successor.orElseThrow()))
         .or(() -> queues.find(origin).map(queue -> new Letter(queue, failed)))
-        .filter(
-            it ->
-                it.queue().states().withId(it.message().id).isPresent()
-                    || it.queue().states().in(State.DEAD).contains(it.message()));
+        .filter(it ->
+            it.queue().states().withId(it.message().id).isPresent()
+                || it.queue().states().in(State.DEAD).contains(it.message()));
   }
 
   private void start(JobKey name, JobRecord job, long now) {
@@ -244,12 +239,11 @@ final class JobReruns {
     return failed
         .message()
         .filter(any -> step.filter(JobRecord::isCancelled).isEmpty())
-        .map(
-            it ->
-                step.map(latest -> book.addRun(latest.id, it.lineage))
-                    .or(() -> it.jobId().map(id -> book.renew(id, it.lineage)))
-                    .map(it::asJob)
-                    .orElse(it));
+        .map(it ->
+            step.map(latest -> book.addRun(latest.id, it.lineage))
+                .or(() -> it.jobId().map(id -> book.renew(id, it.lineage)))
+                .map(it::asJob)
+                .orElse(it));
   }
 
   private void repair(InMemoryJoin failed, long now) {

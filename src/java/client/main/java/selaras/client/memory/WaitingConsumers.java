@@ -101,11 +101,10 @@ final class WaitingConsumers {
 
   private static boolean respond(Waiter waiter, long now) {
     Optional<JsonObject> body = waiter.look.at(now, now >= waiter.until);
-    body.ifPresent(
-        it -> {
-          it.addProperty("waited_ms", Math.max(0, now - waiter.since - 1)); // times are rounded
-          waiter.answer.complete(Reply.success(it));
-        });
+    body.ifPresent(it -> {
+      it.addProperty("waited_ms", Math.max(0, now - waiter.since - 1)); // times are rounded
+      waiter.answer.complete(Reply.success(it));
+    });
     return body.isPresent();
   }
 
@@ -125,17 +124,14 @@ final class WaitingConsumers {
             .collect(partitioningBy(it -> it.queue.claimTurn(it.request.consumer(), now)));
     JsonArray responses = new JsonArray();
     pool.consume(byTurn.get(true), credit, now)
-        .forEach(
-            (it, got) -> {
-              JsonObject body = body(it.queue, it.request.atMost(credit), got, true);
-              responses.add(response(it.name, 200, body));
-            });
+        .forEach((it, got) -> {
+          JsonObject body = body(it.queue, it.request.atMost(credit), got, true);
+          responses.add(response(it.name, 200, body));
+        });
     byTurn.get(false).stream()
         .filter(it -> takesTurns(it.queue, it.request))
-        .forEach(
-            it ->
-                responses.add(
-                    response(it.name, 200, body(it.queue, it.request, List.of(), false))));
+        .forEach(it ->
+            responses.add(response(it.name, 200, body(it.queue, it.request, List.of(), false))));
     JsonObject result = new JsonObject();
     result.add("responses", responses);
     return Optional.of(result).filter(any -> isLast || !responses.isEmpty());

@@ -182,14 +182,13 @@ public final class ConsumeLoop {
     }
     boolean wasAnswered = sent.answer().isDone();
     sent.answer()
-        .whenComplete(
-            (answer, failure) -> {
-              if (!wasAnswered && failure == null && isQuickToHandOver(answer)) {
-                endPoll(answer, null);
-              } else {
-                source.executor().execute(() -> endPoll(answer, failure));
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (!wasAnswered && failure == null && isQuickToHandOver(answer)) {
+            endPoll(answer, null);
+          } else {
+            source.executor().execute(() -> endPoll(answer, failure));
+          }
+        });
   }
 
   private Demand demandFor(int max) {

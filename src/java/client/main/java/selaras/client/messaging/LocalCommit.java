@@ -90,14 +90,13 @@ public record LocalCommit(Outcome outcome, String reason, Optional<Answer> answe
     AtomicReference<String> id = new AtomicReference<>();
     LocalCommit commit =
         await(
-            queues.untilRoom(
-                () -> {
-                  // a refused transaction stays refused, so each attempt has a new id
-                  if (id.getAndSet("local-" + UUID.randomUUID()) != null) {
-                    work.received().forEach(MessageLease::extendIfDue);
-                  }
-                  return queues.commitAtOnce(id.get(), work);
-                }));
+            queues.untilRoom(() -> {
+              // a refused transaction stays refused, so each attempt has a new id
+              if (id.getAndSet("local-" + UUID.randomUUID()) != null) {
+                work.received().forEach(MessageLease::extendIfDue);
+              }
+              return queues.commitAtOnce(id.get(), work);
+            }));
     if (commit.outcome == Outcome.UNKNOWN) {
       queues.rollBack(
           id.get()); // frees the received messages if a node has died while it held them

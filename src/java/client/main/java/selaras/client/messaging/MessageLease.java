@@ -177,15 +177,14 @@ public final class MessageLease extends QueuedMessage {
       return CompletableFuture.completedFuture(true);
     }
     return extend(CallTimeouts.of(lease.length()))
-        .handle(
-            (answer, failure) -> {
-              boolean isExtended = failure == null && answer.isSuccess();
-              if (isExtended) {
-                lease.renewed(answer.sent());
-                startExtending();
-              }
-              return isExtended && lease.isHeld();
-            });
+        .handle((answer, failure) -> {
+          boolean isExtended = failure == null && answer.isSuccess();
+          if (isExtended) {
+            lease.renewed(answer.sent());
+            startExtending();
+          }
+          return isExtended && lease.isHeld();
+        });
   }
 
   private void startExtending() {
@@ -208,12 +207,11 @@ public final class MessageLease extends QueuedMessage {
     Duration left = lease.left();
     if (!left.isZero() && left.compareTo(lease.length().dividedBy(2)) < 0) {
       extend(CallTimeouts.of(left))
-          .thenAccept(
-              answer -> {
-                if (answer.isSuccess()) {
-                  lease.renewed(answer.sent());
-                }
-              });
+          .thenAccept(answer -> {
+            if (answer.isSuccess()) {
+              lease.renewed(answer.sent());
+            }
+          });
     }
   }
 
@@ -444,17 +442,16 @@ public final class MessageLease extends QueuedMessage {
   /** Repeats a call while the cluster responds that it has too many, and ends otherwise. */
   private void send(Route route, Function<Receipt, CompletableFuture<Answer>> call, long end) {
     call.apply(new Receipt(receipt, end, route == Route.ACK ? result : JsonNull.INSTANCE, false))
-        .whenComplete(
-            (answer, failure) -> {
-              if (answer != null && answer.status() == 429) {
-                Duration pause = CallTimeouts.longer(answer.retryAfter(), SHORTEST_PAUSE);
-                if (pause.toNanos() < end - source.clock.getAsLong()) {
-                  source.delayedTasks.afterOrAtClose(pause, () -> send(route, call, end));
-                  return;
-                }
-              }
-              onSettled(route, answer, failure);
-            });
+        .whenComplete((answer, failure) -> {
+          if (answer != null && answer.status() == 429) {
+            Duration pause = CallTimeouts.longer(answer.retryAfter(), SHORTEST_PAUSE);
+            if (pause.toNanos() < end - source.clock.getAsLong()) {
+              source.delayedTasks.afterOrAtClose(pause, () -> send(route, call, end));
+              return;
+            }
+          }
+          onSettled(route, answer, failure);
+        });
   }
 
   private void onSettled(Route route, Answer answer, Throwable failure) {

@@ -313,11 +313,8 @@ public final class MessageSource {
         ? alone.get()
         : acknowledgements
             .send(job)
-            .thenCompose(
-                answer ->
-                    answer.status() == 413
-                        ? alone.get()
-                        : CompletableFuture.completedFuture(answer));
+            .thenCompose(answer ->
+                answer.status() == 413 ? alone.get() : CompletableFuture.completedFuture(answer));
   }
 
   /** Returns the executor of the responses. */
@@ -365,14 +362,13 @@ public final class MessageSource {
     Map<String, JsonElement> checkpoints = DeliveredMessages.checkpoints(answer);
     Map<Boolean, List<MessageLease>> byWhetherProcessed =
         DeliveredMessages.of(answer).stream()
-            .map(
-                delivery ->
-                    new MessageLease(
-                        this,
-                        delivery,
-                        answer.sent(),
-                        timeLimit,
-                        Optional.ofNullable(checkpoints.get(delivery.receipt()))))
+            .map(delivery ->
+                new MessageLease(
+                    this,
+                    delivery,
+                    answer.sent(),
+                    timeLimit,
+                    Optional.ofNullable(checkpoints.get(delivery.receipt()))))
             .collect(Collectors.partitioningBy(MessageLease::wasProcessed));
     byWhetherProcessed.get(true).forEach(MessageLease::acknowledge);
     consumer.ifPresent(it -> it.received(answer, byWhetherProcessed.get(false)));
@@ -395,11 +391,10 @@ public final class MessageSource {
    */
   public CompletableFuture<Integer> maxDeliveries() {
     return definition()
-        .handle(
-            (answer, failure) ->
-                failure == null && answer.isSuccess() && answer.body().has("max_deliveries")
-                    ? (int) answer.number("max_deliveries")
-                    : Integer.MAX_VALUE);
+        .handle((answer, failure) ->
+            failure == null && answer.isSuccess() && answer.body().has("max_deliveries")
+                ? (int) answer.number("max_deliveries")
+                : Integer.MAX_VALUE);
   }
 
   private CompletableFuture<Answer> definition() {

@@ -90,11 +90,10 @@ final class NamedConsumer {
     CompletableFuture<Void> end = message.settled().copy();
     message
         .lease()
-        .onLost(
-            why -> {
-              end.complete(null);
-              turn.complete(null);
-            });
+        .onLost(why -> {
+          end.complete(null);
+          turn.complete(null);
+        });
     return end;
   }
 

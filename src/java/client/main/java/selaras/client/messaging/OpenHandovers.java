@@ -43,11 +43,10 @@ final class OpenHandovers {
     open.add(handover);
     message
         .settled()
-        .thenRun(
-            () -> {
-              open.remove(handover);
-              loop.wake();
-            });
+        .thenRun(() -> {
+          open.remove(handover);
+          loop.wake();
+        });
     scheduleCheck();
     return handover;
   }

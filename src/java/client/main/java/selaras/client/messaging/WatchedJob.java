@@ -73,12 +73,11 @@ public final class WatchedJob {
       inFlight = sent;
     }
     send(progress)
-        .thenAccept(
-            isDecided -> {
-              forgetIf(isDecided, progress);
-              sent.complete(isDecided);
-              delayedTasks.after(BETWEEN_REPORTS, this::reportLatest);
-            });
+        .thenAccept(isDecided -> {
+          forgetIf(isDecided, progress);
+          sent.complete(isDecided);
+          delayedTasks.after(BETWEEN_REPORTS, this::reportLatest);
+        });
   }
 
   private synchronized void forgetIf(boolean isDecided, JsonElement progress) {

@@ -96,11 +96,10 @@ public final class Worker implements Recipient {
 
   @Override
   public void start(Handover handover) {
-    threads.run(
-        () -> {
-          previous.join(); // ends with that message's lease at the latest
-          handover.run(this::handle);
-        });
+    threads.run(() -> {
+      previous.join(); // ends with that message's lease at the latest
+      handover.run(this::handle);
+    });
   }
 
   private void handle(MessageLease message) {
@@ -130,11 +129,10 @@ public final class Worker implements Recipient {
     }
     try (CreditRide ride = possible.get()) {
       ride.awaitEarlierSteps();
-      threads.finish(
-          () -> {
-            ride.awaitEarlierSteps();
-            message.source.acknowledgeCarrying(message, ride);
-          });
+      threads.finish(() -> {
+        ride.awaitEarlierSteps();
+        message.source.acknowledgeCarrying(message, ride);
+      });
     }
   }
 }

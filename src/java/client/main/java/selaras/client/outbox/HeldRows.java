@@ -149,12 +149,11 @@ final class HeldRows {
         .collect(
             Collectors.groupingBy(
                 Group::writer, Collectors.mapping(Group::error, Collectors.toSet())))
-        .forEach(
-            (writer, errors) -> {
-              Watch before = watches.get(writer);
-              boolean isSilent = before != null && before.errors().containsAll(errors);
-              current.put(writer, isSilent ? before : new Watch(errors, now));
-            });
+        .forEach((writer, errors) -> {
+          Watch before = watches.get(writer);
+          boolean isSilent = before != null && before.errors().containsAll(errors);
+          current.put(writer, isSilent ? before : new Watch(errors, now));
+        });
     watches = current;
   }
 

@@ -102,14 +102,14 @@ enum SqlDialect {
     String query =
         this == POSTGRESQL
             ? """
-              select e.id from selaras_outbox e, lateral (select %s as name) k
-              where e.ordering_key between k.name and k.name and e.destination = %s
-                and e.refused is not true order by e.ordering_key, e.id
-              """
+            select e.id from selaras_outbox e, lateral (select %s as name) k
+            where e.ordering_key between k.name and k.name and e.destination = %s
+              and e.refused is not true order by e.ordering_key, e.id
+            """
             : """
-              select e.id from selaras_outbox e use index (selaras_outbox_held)
-              where e.ordering_key = %s and e.destination = %s and e.refused = false order by e.id
-              """;
+            select e.id from selaras_outbox e use index (selaras_outbox_held)
+            where e.ordering_key = %s and e.destination = %s and e.refused = false order by e.id
+            """;
     return query.formatted(key, destination);
   }
 

@@ -118,25 +118,24 @@ final class SqlStatements {
 
   private <T> T run(Runnable onConnected, boolean autoCommit, OutboxTransactions.Work<T> work)
       throws SQLException {
-    return connections.use(
-        connection -> {
-          onConnected.run();
-          boolean wasAutoCommit = connection.getAutoCommit();
-          int timeout = connection.getNetworkTimeout();
-          connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
-          connection.setAutoCommit(autoCommit);
-          try {
-            return work.run(connection);
-          } finally {
-            if (!connection.isClosed()) {
-              if (!autoCommit) {
-                connection.rollback(); // ends the query's transaction, even if it has failed
-              }
-              connection.setAutoCommit(wasAutoCommit);
-              connection.setNetworkTimeout(Runnable::run, timeout);
-            }
+    return connections.use(connection -> {
+      onConnected.run();
+      boolean wasAutoCommit = connection.getAutoCommit();
+      int timeout = connection.getNetworkTimeout();
+      connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+      connection.setAutoCommit(autoCommit);
+      try {
+        return work.run(connection);
+      } finally {
+        if (!connection.isClosed()) {
+          if (!autoCommit) {
+            connection.rollback(); // ends the query's transaction, even if it has failed
           }
-        });
+          connection.setAutoCommit(wasAutoCommit);
+          connection.setNetworkTimeout(Runnable::run, timeout);
+        }
+      }
+    });
   }
 
   void close() {

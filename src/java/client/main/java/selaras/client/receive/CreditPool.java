@@ -58,11 +58,10 @@ public final class CreditPool {
   /** Adds the consumer of a queue. An earlier one of that queue must have stopped. */
   public Seat join(String queue, Seat.Occupant occupant) {
     Seat seat = new Seat(this, queue, occupant);
-    subscription.steps.execute(
-        () -> {
-          seats.put(queue, seat);
-          queues = null;
-        });
+    subscription.steps.execute(() -> {
+      seats.put(queue, seat);
+      queues = null;
+    });
     return seat;
   }
 
@@ -94,13 +93,11 @@ public final class CreditPool {
   void await(CompletableFuture<?> end) {
     if (concurrency > 0) {
       awaited++;
-      end.thenRun(
-          () ->
-              subscription.steps.execute(
-                  () -> {
-                    awaited--;
-                    advance();
-                  }));
+      end.thenRun(() ->
+          subscription.steps.execute(() -> {
+            awaited--;
+            advance();
+          }));
     }
   }
 
@@ -157,12 +154,11 @@ public final class CreditPool {
     OutgoingGrant grant = open;
     open = nextLease == 0 ? null : grant;
     grant.isAnswered = true;
-    responses.forEach(
-        (queue, response) -> {
-          if (grant.seats.containsKey(queue)) {
-            grant.seats.get(queue).responded(grant, response, nextLease);
-          }
-        });
+    responses.forEach((queue, response) -> {
+      if (grant.seats.containsKey(queue)) {
+        grant.seats.get(queue).responded(grant, response, nextLease);
+      }
+    });
     grant.results += nextLease == 0 ? 0 : 1;
     serveSeatsOf(grant);
   }

@@ -60,10 +60,9 @@ public final class CreditRide implements AutoCloseable {
 
   @Override
   public void close() {
-    pool.subscription.steps.execute(
-        () -> {
-          pool.ride = equals(pool.ride) ? null : pool.ride;
-          take().ifPresent(it -> it.sendAsNote().run());
-        });
+    pool.subscription.steps.execute(() -> {
+      pool.ride = equals(pool.ride) ? null : pool.ride;
+      take().ifPresent(it -> it.sendAsNote().run());
+    });
   }
 }

@@ -116,13 +116,11 @@ final class HttpSubscription {
         new Sent(grants, shared.transport.send(ApiCall.post(Route.RECEIVE.of(), body), timeouts));
     calls.add(call);
     call.answer()
-        .whenComplete(
-            (reply, failure) ->
-                shared.steps.execute(
-                    () -> {
-                      isSlow = System.nanoTime() - slowAt >= 0 && (failure == null || !isSlow);
-                      ended(call, reply, failure);
-                    }));
+        .whenComplete((reply, failure) ->
+            shared.steps.execute(() -> {
+              isSlow = System.nanoTime() - slowAt >= 0 && (failure == null || !isSlow);
+              ended(call, reply, failure);
+            }));
     sendWaiting();
   }
 

@@ -87,13 +87,12 @@ public final class Seat {
   }
 
   public void ask(Demand asked) {
-    change(
-        () -> {
-          demand = asked;
-          if (!hasLeft && !asked.terms.equals(terms)) {
-            pool.takeTerms(this, asked.terms);
-          }
-        });
+    change(() -> {
+      demand = asked;
+      if (!hasLeft && !asked.terms.equals(terms)) {
+        pool.takeTerms(this, asked.terms);
+      }
+    });
   }
 
   /** Raises the maximum of a demand that is still open, so that a standing grant gets credit. */
@@ -151,22 +150,20 @@ public final class Seat {
    * @return completed, never with a failure, when nothing is leased for it that it has not taken
    */
   public CompletableFuture<Void> leave() {
-    change(
-        () -> {
-          hasLeft = true;
-          giveUpGrant();
-          pool.remove(this);
-        });
+    change(() -> {
+      hasLeft = true;
+      giveUpGrant();
+      pool.remove(this);
+    });
     return left.copy();
   }
 
   private void change(Runnable event) {
-    subscription.steps.execute(
-        () -> {
-          event.run();
-          serve();
-          pool.advance();
-        });
+    subscription.steps.execute(() -> {
+      event.run();
+      serve();
+      pool.advance();
+    });
   }
 
   boolean wantsGrant() {
@@ -342,15 +339,14 @@ public final class Seat {
     return occupant
         .withdrawal()
         .of(leases)
-        .handle(
-            (answer, failure) -> {
-              Throwable why =
-                  failure == null && answer.isPassingRefusal()
-                      ? new NoAnswerException(answer.description(), false)
-                      : failure;
-              change(() -> withdrawn(leases, leaseEnd, why));
-              return null;
-            });
+        .handle((answer, failure) -> {
+          Throwable why =
+              failure == null && answer.isPassingRefusal()
+                  ? new NoAnswerException(answer.description(), false)
+                  : failure;
+          change(() -> withdrawn(leases, leaseEnd, why));
+          return null;
+        });
   }
 
   private void withdrawn(Leases leases, long leaseEnd, Throwable failure) {

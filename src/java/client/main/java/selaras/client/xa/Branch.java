@@ -97,11 +97,10 @@ public sealed class Branch permits DeliveryBranch {
   public void receive(MessageLease message, Runnable task) throws XAException {
     int max = calls.get().queues().entriesMax(work.receivedCount());
     try {
-      add(
-          () -> {
-            work.add(message, max);
-            beforeRedelivery.add(task);
-          });
+      add(() -> {
+        work.add(message, max);
+        beforeRedelivery.add(task);
+      });
     } catch (XAException e) {
       message.giveBackUntried();
       throw e;

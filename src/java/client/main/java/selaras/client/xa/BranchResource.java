@@ -112,13 +112,11 @@ public class BranchResource implements QueueXaResource {
   }
 
   private void watch(Branch branch) {
-    branch.watch(
-        task ->
-            container.whenEnded(
-                () -> {
-                  branches.remove(branch.id(), branch);
-                  task.run();
-                }));
+    branch.watch(task ->
+        container.whenEnded(() -> {
+          branches.remove(branch.id(), branch);
+          task.run();
+        }));
     container.onFirstWork(branch);
   }
 

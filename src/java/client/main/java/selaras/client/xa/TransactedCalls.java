@@ -285,13 +285,12 @@ public final class TransactedCalls {
     AtomicReference<Answer> last = new AtomicReference<>();
     return unanswered
         .untilEnded(() -> queues.rollBack(id).whenComplete((answer, failure) -> last.set(answer)))
-        .thenApply(
-            ended -> {
-              if (last.get().isProblem("transaction-ended")) {
-                unanswered.untilEnded(() -> queues.commit(id, false));
-              }
-              return last.get();
-            });
+        .thenApply(ended -> {
+          if (last.get().isProblem("transaction-ended")) {
+            unanswered.untilEnded(() -> queues.commit(id, false));
+          }
+          return last.get();
+        });
   }
 
   /** Removes the heuristic outcome of a transaction. */

@@ -68,23 +68,22 @@ public final class UnansweredCalls {
       CompletableFuture<Void> stopped) {
     CompletableFuture.completedFuture(call)
         .thenCompose(Supplier::get)
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null && hasEnded(answer)) {
-                stopped.complete(null);
-                ended.complete(null);
-              } else if (isRunning.getAsBoolean() && waiting.get() < MOST) {
-                waiting.incrementAndGet();
-                tasks.after(
-                    PAUSE,
-                    () -> {
-                      waiting.decrementAndGet();
-                      attempt(call, ended, stopped);
-                    });
-              } else {
-                stopped.complete(null);
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure == null && hasEnded(answer)) {
+            stopped.complete(null);
+            ended.complete(null);
+          } else if (isRunning.getAsBoolean() && waiting.get() < MOST) {
+            waiting.incrementAndGet();
+            tasks.after(
+                PAUSE,
+                () -> {
+                  waiting.decrementAndGet();
+                  attempt(call, ended, stopped);
+                });
+          } else {
+            stopped.complete(null);
+          }
+        });
   }
 
   private static boolean hasEnded(Answer answer) {

@@ -106,10 +106,9 @@ final class DecisionLog {
     }
     if (!Files.notExists(folder.get())) {
       try (Stream<Path> files = Files.list(folder.get())) {
-        files.forEach(
-            file ->
-                decisions.putIfAbsent(
-                    new GlobalId(file.getFileName().toString()), new CompletableFuture<>()));
+        files.forEach(file ->
+            decisions.putIfAbsent(
+                new GlobalId(file.getFileName().toString()), new CompletableFuture<>()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -48,9 +48,8 @@ final class ContextConsumer implements JMSConsumer {
 
   @Override
   public void setMessageListener(MessageListener listener) {
-    run(
-        () ->
-            consumer.setMessageListener(listener == null ? null : new Relay(onReceived, listener)));
+    run(() ->
+        consumer.setMessageListener(listener == null ? null : new Relay(onReceived, listener)));
   }
 
   @Override

@@ -65,12 +65,11 @@ final class ClientIdLock {
       return;
     }
     acquired.detach();
-    acquired.onLost(
-        why -> {
-          if (why != LossReason.CLIENT_CLOSED) {
-            acquireAgain(acquired, Duration.ZERO);
-          }
-        });
+    acquired.onLost(why -> {
+      if (why != LossReason.CLIENT_CLOSED) {
+        acquireAgain(acquired, Duration.ZERO);
+      }
+    });
   }
 
   private synchronized boolean keep(HeldLock acquired) {

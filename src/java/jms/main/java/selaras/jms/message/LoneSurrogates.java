@@ -22,14 +22,13 @@ final class LoneSurrogates {
   static String escape(String text) {
     StringBuilder escaped = new StringBuilder(text.length() + DIGITS);
     text.codePoints()
-        .forEach(
-            c -> {
-              if (c == MARK || Character.getType(c) == Character.SURROGATE) {
-                escaped.append(MARK).append(HexFormat.of().toHexDigits((char) c));
-              } else {
-                escaped.appendCodePoint(c);
-              }
-            });
+        .forEach(c -> {
+          if (c == MARK || Character.getType(c) == Character.SURROGATE) {
+            escaped.append(MARK).append(HexFormat.of().toHexDigits((char) c));
+          } else {
+            escaped.appendCodePoint(c);
+          }
+        });
     return escaped.toString();
   }
 

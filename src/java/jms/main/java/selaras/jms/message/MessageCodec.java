@@ -60,17 +60,16 @@ public final class MessageCodec {
     List<String> nulls = new ArrayList<>();
     message
         .properties()
-        .forEach(
-            (name, value) -> {
-              if (name.equals(DELIVERY_COUNT) || PropertyRules.isReserved(name)) {
-                return;
-              }
-              if (value == null) {
-                nulls.add(name);
-              } else {
-                stored.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.equals(DELIVERY_COUNT) || PropertyRules.isReserved(name)) {
+            return;
+          }
+          if (value == null) {
+            nulls.add(name);
+          } else {
+            stored.put(name, value);
+          }
+        });
     if (!nulls.isEmpty()) {
       stored.put(NULLS, PlainJson.write(nulls));
     }
@@ -139,13 +138,12 @@ public final class MessageCodec {
 
   private static void readProperties(
       Map<String, Object> stored, DeliveryFacts facts, Map<String, Object> visible) {
-    stored.forEach(
-        (name, value) -> {
-          if (!PropertyRules.isReserved(name)) {
-            // JMS has no binary properties
-            visible.put(name, value instanceof byte[] ? FieldType.BYTES.toJson(value) : value);
-          }
-        });
+    stored.forEach((name, value) -> {
+      if (!PropertyRules.isReserved(name)) {
+        // JMS has no binary properties
+        visible.put(name, value instanceof byte[] ? FieldType.BYTES.toJson(value) : value);
+      }
+    });
     namesOfNulls(stored).forEach(name -> visible.putIfAbsent(String.valueOf(name), null));
     if (facts.key() != null) {
       visible.putIfAbsent(GROUP_ID, facts.key());

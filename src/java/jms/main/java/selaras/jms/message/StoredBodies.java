@@ -173,8 +173,7 @@ final class StoredBodies {
         || (member.getKey().equals("MessageAttributes")
             && member.getValue() instanceof Map<?, ?> attributes
             && attributes.values().stream()
-                .allMatch(
-                    it ->
-                        it instanceof Map<?, ?> one && "Number.Array".equals(one.get("DataType"))));
+                .allMatch(it ->
+                    it instanceof Map<?, ?> one && "Number.Array".equals(one.get("DataType"))));
   }
 }

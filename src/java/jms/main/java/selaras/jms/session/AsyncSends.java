@@ -153,16 +153,15 @@ final class AsyncSends {
     } else {
       send.answer().completeExceptionally(failure);
     }
-    lock.run(
-        () -> {
-          if (--unanswered == 0) {
-            lock.signalAll();
-          }
-          if (!isNotifying) {
-            isNotifying = true;
-            lock.afterUnlock(() -> delayedTasks.executor().execute(this::notifyListeners));
-          }
-        });
+    lock.run(() -> {
+      if (--unanswered == 0) {
+        lock.signalAll();
+      }
+      if (!isNotifying) {
+        isNotifying = true;
+        lock.afterUnlock(() -> delayedTasks.executor().execute(this::notifyListeners));
+      }
+    });
   }
 
   private void notifyListeners() {
@@ -231,10 +230,9 @@ final class AsyncSends {
    */
   void close(MessageProducer producer) {
     closingProducers.putIfAbsent(producer, new Closing(afterTimeout(), this::isInListener));
-    lock.awaitUninterruptibly(
-        () ->
-            isInListener()
-                || incomplete.stream().noneMatch(it -> it.completion().producer() == producer));
+    lock.awaitUninterruptibly(() ->
+        isInListener()
+            || incomplete.stream().noneMatch(it -> it.completion().producer() == producer));
     closingProducers.remove(producer);
   }
 
@@ -255,11 +253,10 @@ final class AsyncSends {
   }
 
   private void beginClose(BooleanSupplier isListener) {
-    lock.run(
-        () -> {
-          closing = new Closing(closing == null ? afterTimeout() : closing.until(), isListener);
-          lock.signalAll();
-        });
+    lock.run(() -> {
+      closing = new Closing(closing == null ? afterTimeout() : closing.until(), isListener);
+      lock.signalAll();
+    });
   }
 
   private long afterTimeout() {

@@ -56,11 +56,10 @@ final class Deliveries {
   }
 
   private void change(Runnable change) {
-    lock.run(
-        () -> {
-          change.run();
-          lock.signalAll();
-        });
+    lock.run(() -> {
+      change.run();
+      lock.signalAll();
+    });
   }
 
   boolean isDelivering() {
@@ -78,13 +77,12 @@ final class Deliveries {
 
   /** Ends the polls, and returns the fetched messages to their queues. */
   void returnFetched() {
-    change(
-        () -> {
-          for (Inbox inbox : inboxes) {
-            inbox.wantNothing();
-            inbox.returnAll();
-          }
-        });
+    change(() -> {
+      for (Inbox inbox : inboxes) {
+        inbox.wantNothing();
+        inbox.returnAll();
+      }
+    });
   }
 
   /** Stops for good, and ends the receives that wait. */
@@ -95,13 +93,12 @@ final class Deliveries {
 
   /** Returns the fetched messages, and lets no inbox poll before the future is completed. */
   void holdUntil(CompletableFuture<?> end) {
-    lock.run(
-        () -> {
-          for (Inbox inbox : inboxes) {
-            inbox.holdUntil(end);
-            inbox.returnAll();
-          }
-        });
+    lock.run(() -> {
+      for (Inbox inbox : inboxes) {
+        inbox.holdUntil(end);
+        inbox.returnAll();
+      }
+    });
   }
 
   /** Counts a message until it is settled. Receives get nothing while the count is at the limit. */
@@ -112,12 +109,11 @@ final class Deliveries {
 
   /** Notes that the calling thread is inside a receive, until {@link #leaveReceive}. */
   void enterReceive(Inbox inbox) {
-    lock.run(
-        () -> {
-          if (!isClosed && inboxes.contains(inbox)) { // or a loop of receives could delay the close
-            receivers.add(new Receiver(inbox, Thread.currentThread()));
-          }
-        });
+    lock.run(() -> {
+      if (!isClosed && inboxes.contains(inbox)) { // or a loop of receives could delay the close
+        receivers.add(new Receiver(inbox, Thread.currentThread()));
+      }
+    });
   }
 
   void leaveReceive(Inbox inbox) {
@@ -216,18 +212,15 @@ final class Deliveries {
 
   /** Blocks until no other thread delivers a message, nor is inside a receive after the close. */
   void awaitOthers() {
-    lock.awaitUninterruptibly(
-        () ->
-            inProgress.stream().allMatch(Deliveries::isOwn)
-                && !(isClosed && isReceived(any -> true)));
+    lock.awaitUninterruptibly(() ->
+        inProgress.stream().allMatch(Deliveries::isOwn) && !(isClosed && isReceived(any -> true)));
   }
 
   /** Blocks until no other thread delivers or receives a message of a removed inbox. */
   void awaitOthers(Inbox inbox) {
-    lock.awaitUninterruptibly(
-        () ->
-            inProgress.stream().allMatch(it -> it.inbox() != inbox || isOwn(it))
-                && !isReceived(it -> it == inbox));
+    lock.awaitUninterruptibly(() ->
+        inProgress.stream().allMatch(it -> it.inbox() != inbox || isOwn(it))
+            && !isReceived(it -> it == inbox));
   }
 
   private boolean isReceived(Predicate<Inbox> which) {

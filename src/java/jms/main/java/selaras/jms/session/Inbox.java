@@ -313,13 +313,11 @@ final class Inbox implements Recipient {
   }
 
   private void whenDone(CompletableFuture<?> future, Runnable change) {
-    future.thenRun(
-        () ->
-            lock.run(
-                () -> {
-                  change.run();
-                  wake();
-                }));
+    future.thenRun(() ->
+        lock.run(() -> {
+          change.run();
+          wake();
+        }));
   }
 
   /**
@@ -330,11 +328,10 @@ final class Inbox implements Recipient {
    *     Only the session waits for the acknowledgements of a consumer with a long selector
    */
   CompletableFuture<Void> close() {
-    lock.run(
-        () -> {
-          isWanted = false;
-          returnAll();
-        });
+    lock.run(() -> {
+      isWanted = false;
+      returnAll();
+    });
     group.leave();
     loop.stop();
     return hasLongSelector ? loop.untriedSettled() : loop.releasedSettled();
@@ -364,51 +361,47 @@ final class Inbox implements Recipient {
 
   @Override
   public int room(int unsettled) {
-    return lock.get(
-        () -> {
-          int needed = needed();
-          if (needed > 0) {
-            poll = PollState.CURRENT;
-            pollSize = needed;
-            polledAt = System.currentTimeMillis();
-          }
-          return needed;
-        });
+    return lock.get(() -> {
+      int needed = needed();
+      if (needed > 0) {
+        poll = PollState.CURRENT;
+        pollSize = needed;
+        polledAt = System.currentTimeMillis();
+      }
+      return needed;
+    });
   }
 
   @Override
   public boolean letsCreditStand() {
-    return lock.get(
-        () -> {
-          boolean mayStand = isListening && poll != PollState.OVERTAKING;
-          mayHaveCredit |= mayStand;
-          return mayStand;
-        });
+    return lock.get(() -> {
+      boolean mayStand = isListening && poll != PollState.OVERTAKING;
+      mayHaveCredit |= mayStand;
+      return mayStand;
+    });
   }
 
   @Override
   public int roomForArrivals(int unsettled) {
-    return lock.get(
-        () -> {
-          int needed = room(unsettled);
-          if (needed > 0 || poll != PollState.NONE || holds > 0) {
-            return needed;
-          }
-          poll = PollState.EARLIER;
-          pollSize = MAX_POLL;
-          polledAt = System.currentTimeMillis();
-          return 1;
-        });
+    return lock.get(() -> {
+      int needed = room(unsettled);
+      if (needed > 0 || poll != PollState.NONE || holds > 0) {
+        return needed;
+      }
+      poll = PollState.EARLIER;
+      pollSize = MAX_POLL;
+      polledAt = System.currentTimeMillis();
+      return 1;
+    });
   }
 
   @Override
   public Optional<Duration> timeLeft() {
-    return lock.get(
-        () -> {
-          long left = isAwaited() ? Math.max(0, wantedUntil - System.nanoTime()) : 0;
-          pollWaits = isListening || left > FIRST_PATIENCE_NANOS;
-          return Optional.of(Duration.ofNanos(left)).filter(any -> !isListening);
-        });
+    return lock.get(() -> {
+      long left = isAwaited() ? Math.max(0, wantedUntil - System.nanoTime()) : 0;
+      pollWaits = isListening || left > FIRST_PATIENCE_NANOS;
+      return Optional.of(Duration.ofNanos(left)).filter(any -> !isListening);
+    });
   }
 
   @Override

@@ -43,29 +43,27 @@ final class ListenerThread {
    * @param handler null for nobody
    */
   void set(Inbox inbox, Consumer<Delivery> handler) {
-    lock.run(
-        () -> {
-          listeners.removeIf(each -> each.inbox() == inbox);
-          if (handler == null) {
-            inbox.wantNothing();
-          } else {
-            listeners.add(new Listening(inbox, ApplicationLoader.ofCaller().listener(handler)));
-          }
-          lock.signalAll();
-          startIfNeeded();
-        });
+    lock.run(() -> {
+      listeners.removeIf(each -> each.inbox() == inbox);
+      if (handler == null) {
+        inbox.wantNothing();
+      } else {
+        listeners.add(new Listening(inbox, ApplicationLoader.ofCaller().listener(handler)));
+      }
+      lock.signalAll();
+      startIfNeeded();
+    });
   }
 
   void startIfNeeded() {
-    lock.run(
-        () -> {
-          if (!isRunning && isNeeded()) {
-            Thread thread = threads.newThread("selaras-jms-listener", this::run);
-            thread.setDaemon(false);
-            thread.start();
-            isRunning = true;
-          }
-        });
+    lock.run(() -> {
+      if (!isRunning && isNeeded()) {
+        Thread thread = threads.newThread("selaras-jms-listener", this::run);
+        thread.setDaemon(false);
+        thread.start();
+        isRunning = true;
+      }
+    });
   }
 
   private boolean isNeeded() {

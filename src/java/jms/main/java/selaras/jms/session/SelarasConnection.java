@@ -205,11 +205,10 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
   @Override
   public void start() throws JMSException {
     use();
-    lock.run(
-        () -> {
-          isStarted = true;
-          sessions.forEach(SessionParts::start);
-        });
+    lock.run(() -> {
+      isStarted = true;
+      sessions.forEach(SessionParts::start);
+    });
   }
 
   @Override
@@ -218,11 +217,10 @@ public class SelarasConnection implements QueueConnection, TopicConnection {
     if (sessions.stream().anyMatch(session -> session.deliveries().isInListener())) {
       throw new IllegalStateException("a message listener must not stop its own connection");
     }
-    lock.run(
-        () -> {
-          isStarted = false;
-          sessions.forEach(session -> session.deliveries().stop());
-        });
+    lock.run(() -> {
+      isStarted = false;
+      sessions.forEach(session -> session.deliveries().stop());
+    });
     sessions.forEach(session -> session.deliveries().returnFetched());
     sessions.forEach(session -> session.deliveries().awaitOthers());
   }

@@ -114,11 +114,10 @@ public final class SharedClient {
   private static CompletableFuture<Answer> ping(Messaging messaging) {
     return messaging
         .ping(SOON)
-        .exceptionallyCompose(
-            failure ->
-                isOfSlowNode(failure)
-                    ? messaging.ping(messaging.timeout())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isOfSlowNode(failure)
+                ? messaging.ping(messaging.timeout())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static boolean isOfSlowNode(Throwable failure) {

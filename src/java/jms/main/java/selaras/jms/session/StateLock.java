@@ -89,11 +89,10 @@ final class StateLock {
    * since it is for the end of the application's own listeners, and of calls that have one.
    */
   void awaitUninterruptibly(BooleanSupplier condition) {
-    run(
-        () -> {
-          while (!condition.getAsBoolean()) {
-            changed.awaitUninterruptibly();
-          }
-        });
+    run(() -> {
+      while (!condition.getAsBoolean()) {
+        changed.awaitUninterruptibly();
+      }
+    });
   }
 }

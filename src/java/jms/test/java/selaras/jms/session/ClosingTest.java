@@ -48,11 +48,10 @@ final class ClosingTest extends InMemoryFixture {
       };
 
   private static Future<Boolean> closing(AutoCloseable closed) {
-    return blocked(
-        () -> {
-          closed.close();
-          return true;
-        });
+    return blocked(() -> {
+      closed.close();
+      return true;
+    });
   }
 
   /** Returns a listener that notes its failures and those of its send. */
@@ -83,11 +82,10 @@ final class ClosingTest extends InMemoryFixture {
       session
           .createConsumer(session.createQueue("slow-" + i))
           .setMessageListener(
-              listener(
-                  message -> {
-                    entered.countDown();
-                    awaitDespiteInterrupt(mayReturn);
-                  }));
+              listener(message -> {
+                entered.countDown();
+                awaitDespiteInterrupt(mayReturn);
+              }));
     }
     entered.await();
   }
@@ -134,12 +132,11 @@ final class ClosingTest extends InMemoryFixture {
       throws JMSException {
     producer.send(
         message,
-        onCompletion(
-            sent -> {
-              if (!testEnded.await(1, TimeUnit.MILLISECONDS)) {
-                sendWithoutEnd(producer, sent, testEnded);
-              }
-            }));
+        onCompletion(sent -> {
+          if (!testEnded.await(1, TimeUnit.MILLISECONDS)) {
+            sendWithoutEnd(producer, sent, testEnded);
+          }
+        }));
   }
 
   @ParameterizedTest
@@ -171,11 +168,10 @@ final class ClosingTest extends InMemoryFixture {
         message,
         times == 0
             ? noted
-            : onCompletion(
-                sent -> {
-                  Pause.of(Duration.ofMillis(20));
-                  forward(next, by, sent, times - 1);
-                }));
+            : onCompletion(sent -> {
+              Pause.of(Duration.ofMillis(20));
+              forward(next, by, sent, times - 1);
+            }));
   }
 
   @Test
@@ -250,13 +246,12 @@ final class ClosingTest extends InMemoryFixture {
           public void onException(Message message, Exception cause) {}
         };
     Future<Void> sender =
-        blocked(
-            () -> {
-              while (true) {
-                producer.send(session.createMessage(), slow);
-                sent.incrementAndGet();
-              }
-            });
+        blocked(() -> {
+          while (true) {
+            producer.send(session.createMessage(), slow);
+            sent.incrementAndGet();
+          }
+        });
     Eventually.holds("sends wait", WAIT, () -> sent.get() > 500);
 
     assertThat(closing(isSession ? session : connection)).succeedsWithin(WAIT);

@@ -69,11 +69,10 @@ final class ListenerStopTest extends InMemoryFixture {
     session
         .createConsumer(queue)
         .setMessageListener(
-            listener(
-                message -> {
-                  entered.countDown();
-                  throw new IOException("disk full");
-                }));
+            listener(message -> {
+              entered.countDown();
+              throw new IOException("disk full");
+            }));
     entered.await();
     connection.stop();
 
@@ -90,11 +89,10 @@ final class ListenerStopTest extends InMemoryFixture {
     Session session = connection.createSession(mode);
     session
         .createConsumer(queue)
-        .setMessageListener(
-            message -> {
-              entered.countDown();
-              throw new RejectException("declined");
-            });
+        .setMessageListener(message -> {
+          entered.countDown();
+          throw new RejectException("declined");
+        });
     entered.await();
     connection.stop();
     if (session.getTransacted()) {

@@ -36,11 +36,10 @@ final class ListenerTest extends InMemoryFixture {
     CompletableFuture<Thread> thread = new CompletableFuture<>();
     consumer()
         .setMessageListener(
-            listener(
-                message -> {
-                  thread.complete(Thread.currentThread());
-                  seen.add(text(message));
-                }));
+            listener(message -> {
+              thread.complete(Thread.currentThread());
+              seen.add(text(message));
+            }));
     awaitSeen(1_000);
     assertThat(thread.get().isDaemon()).isFalse();
 
@@ -61,14 +60,13 @@ final class ListenerTest extends InMemoryFixture {
     AtomicLong mostLeased = new AtomicLong();
     consumer()
         .setMessageListener(
-            listener(
-                message -> {
-                  for (int i = 0; seen.size() == small - 1 && i < 50; i++) {
-                    Pause.millis(10);
-                    mostLeased.accumulateAndGet(large - statistics().depth(), Math::max);
-                  }
-                  seen.add(text(message).strip());
-                }));
+            listener(message -> {
+              for (int i = 0; seen.size() == small - 1 && i < 50; i++) {
+                Pause.millis(10);
+                mostLeased.accumulateAndGet(large - statistics().depth(), Math::max);
+              }
+              seen.add(text(message).strip());
+            }));
 
     awaitSeen(small + large);
 
@@ -82,13 +80,12 @@ final class ListenerTest extends InMemoryFixture {
     fill(200);
     consumer()
         .setMessageListener(
-            listener(
-                message -> {
-                  seen.add(counted(message));
-                  if (text(message).equals("100")) {
-                    throw new IOException("meant to fail");
-                  }
-                }));
+            listener(message -> {
+              seen.add(counted(message));
+              if (text(message).equals("100")) {
+                throw new IOException("meant to fail");
+              }
+            }));
 
     awaitSeen(202);
 
@@ -104,11 +101,10 @@ final class ListenerTest extends InMemoryFixture {
         .createSession(Session.CLIENT_ACKNOWLEDGE)
         .createConsumer(queue)
         .setMessageListener(
-            listener(
-                message -> {
-                  seen.add(counted(message));
-                  throw new IOException("meant to fail");
-                }));
+            listener(message -> {
+              seen.add(counted(message));
+              throw new IOException("meant to fail");
+            }));
 
     awaitSeen(2);
 
@@ -123,13 +119,12 @@ final class ListenerTest extends InMemoryFixture {
     session
         .createConsumer(queue)
         .setMessageListener(
-            listener(
-                message -> {
-                  seen.add(counted(message));
-                  if (seen.size() == 1) {
-                    session.recover();
-                  }
-                }));
+            listener(message -> {
+              seen.add(counted(message));
+              if (seen.size() == 1) {
+                session.recover();
+              }
+            }));
 
     awaitSeen(3);
 
@@ -142,13 +137,12 @@ final class ListenerTest extends InMemoryFixture {
     CountDownLatch release = new CountDownLatch(1);
     consumer()
         .setMessageListener(
-            listener(
-                message -> {
-                  seen.add(text(message));
-                  if (seen.size() == 200) {
-                    release.await();
-                  }
-                }));
+            listener(message -> {
+              seen.add(text(message));
+              if (seen.size() == 200) {
+                release.await();
+              }
+            }));
     awaitSeen(200);
     try {
       assertThat(receive(consumer(), 300)).containsExactlyInAnyOrderElementsOf(numbers(200, 500));
@@ -166,12 +160,11 @@ final class ListenerTest extends InMemoryFixture {
     Session session = connection.createSession();
     session
         .createConsumer(queue)
-        .setMessageListener(
-            message -> {
-              running.incrementAndGet();
-              Pause.millis(250);
-              running.decrementAndGet();
-            });
+        .setMessageListener(message -> {
+          running.incrementAndGet();
+          Pause.millis(250);
+          running.decrementAndGet();
+        });
     session
         .createConsumer(session.createQueue("other"))
         .setMessageListener(listener(message -> seen.add(counted(message) + " beside " + running)));
@@ -190,14 +183,11 @@ final class ListenerTest extends InMemoryFixture {
     session
         .createConsumer(queue)
         .setMessageListener(
-            listener(
-                message -> {
-                  seen.add(text(message));
-                  release.await();
-                  session
-                      .createProducer(session.createQueue("replies"))
-                      .send(session.createMessage());
-                }));
+            listener(message -> {
+              seen.add(text(message));
+              release.await();
+              session.createProducer(session.createQueue("replies")).send(session.createMessage());
+            }));
     awaitSeen(1);
 
     Future<?> stop = blocked(() -> catchThrowable(connection::stop));
@@ -220,15 +210,14 @@ final class ListenerTest extends InMemoryFixture {
     MessageConsumer consumer = session.createConsumer(queue);
     CompletableFuture<List<Throwable>> refusals = new CompletableFuture<>();
     consumer.setMessageListener(
-        listener(
-            message -> {
-              consumer.close();
-              refusals.complete(
-                  List.of(
-                      catchThrowable(session::close),
-                      catchThrowable(connection::stop),
-                      catchThrowable(connection::close)));
-            }));
+        listener(message -> {
+          consumer.close();
+          refusals.complete(
+              List.of(
+                  catchThrowable(session::close),
+                  catchThrowable(connection::stop),
+                  catchThrowable(connection::close)));
+        }));
 
     assertThat(refusals.get()).hasOnlyElementsOfType(IllegalStateException.class);
     session.close();

@@ -105,11 +105,10 @@ final class OutagesTest extends InMemoryFixture {
     faulty.createSession().createDurableConsumer(NEWS, "export");
     network.fail(slow, Fault.LATE_RESPONSE);
     Future<Boolean> closed =
-        blocked(
-            () -> {
-              faulty.close();
-              return true;
-            });
+        blocked(() -> {
+          faulty.close();
+          return true;
+        });
 
     assertThatThrownBy(() -> closed.get(3500, TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);
@@ -130,20 +129,18 @@ final class OutagesTest extends InMemoryFixture {
     for (String expected : numbers(0, 3)) {
       MessageConsumer consumer = session.createConsumer(queue, callers);
       Future<Message> reply =
-          blocked(
-              () -> {
-                try (consumer) {
-                  return consumer.receive();
-                }
-              });
+          blocked(() -> {
+            try (consumer) {
+              return consumer.receive();
+            }
+          });
       assertThat(text(reply.get(WAIT_MS, TimeUnit.MILLISECONDS))).isEqualTo(expected);
     }
     Future<Boolean> closed =
-        blocked(
-            () -> {
-              session.close();
-              return true;
-            });
+        blocked(() -> {
+          session.close();
+          return true;
+        });
 
     assertThat(closed).isNotDone();
     network.repair();
@@ -264,11 +261,10 @@ final class OutagesTest extends InMemoryFixture {
     Future<Message> received = blocked(subscriber::receiveNoWait);
     Eventually.holds("it waits for copies", WAIT, () -> !network.affected().isEmpty());
     Future<Boolean> closing =
-        blocked(
-            () -> {
-              closed.close();
-              return true;
-            });
+        blocked(() -> {
+          closed.close();
+          return true;
+        });
     assertThatThrownBy(() -> closing.get(300, TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);
     network.repair();
@@ -280,15 +276,14 @@ final class OutagesTest extends InMemoryFixture {
   void exceptionListener_mayCloseItsConnection() throws Exception {
     open();
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    faulty.setExceptionListener(
-        problem -> {
-          try {
-            faulty.close();
-            closed.complete(null);
-          } catch (JMSException e) {
-            closed.completeExceptionally(e);
-          }
-        });
+    faulty.setExceptionListener(problem -> {
+      try {
+        faulty.close();
+        closed.complete(null);
+      } catch (JMSException e) {
+        closed.completeExceptionally(e);
+      }
+    });
     MessageConsumer consumer = faulty.createSession().createConsumer(queue);
     network.fail("/", Fault.REFUSAL);
     consumer.setMessageListener(message -> {});

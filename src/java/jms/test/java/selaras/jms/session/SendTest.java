@@ -201,14 +201,13 @@ final class SendTest extends InMemoryFixture {
     List<Throwable> refusals = new CopyOnWriteArrayList<>();
     own.send(
         transacted.createTextMessage("a"),
-        completion(
-            message -> {
-              refusals.add(catchThrowable(transacted::commit));
-              refusals.add(catchThrowable(transacted::rollback));
-              refusals.add(catchThrowable(own::close));
-              refusals.add(catchThrowable(transacted::close));
-              refusals.add(catchThrowable(connection::close));
-            }));
+        completion(message -> {
+          refusals.add(catchThrowable(transacted::commit));
+          refusals.add(catchThrowable(transacted::rollback));
+          refusals.add(catchThrowable(own::close));
+          refusals.add(catchThrowable(transacted::close));
+          refusals.add(catchThrowable(connection::close));
+        }));
 
     transacted.commit();
 
@@ -222,13 +221,12 @@ final class SendTest extends InMemoryFixture {
     for (String name : numbers(0, 8)) {
       Session own = connection.createSession();
       senders.add(
-          blocked(
-              () -> {
-                for (String text : numbers(0, 50)) {
-                  own.createProducer(queue).send(own.createTextMessage(name + ":" + text));
-                }
-                return null;
-              }));
+          blocked(() -> {
+            for (String text : numbers(0, 50)) {
+              own.createProducer(queue).send(own.createTextMessage(name + ":" + text));
+            }
+            return null;
+          }));
     }
     for (Future<Object> sender : senders) {
       sender.get();

@@ -271,11 +271,10 @@ class XaSessionTest {
   void close_waitsForAnUnansweredCommitOrRollback(boolean commits) throws Exception {
     AtomicBoolean isDown = new AtomicBoolean();
     try (Selaras client =
-        intercepted(
-            (call, passOn) ->
-                isDown.get()
-                    ? CompletableFuture.failedFuture(new NoAnswerException("meant to fail", false))
-                    : passOn.get())) {
+        intercepted((call, passOn) ->
+            isDown.get()
+                ? CompletableFuture.failedFuture(new NoAnswerException("meant to fail", false))
+                : passOn.get())) {
       XaSessionTransaction transaction = prepared(managerOf(client), ONE);
       CompletableFuture<Void> closed = transaction.close();
       isDown.set(true);
@@ -296,19 +295,17 @@ class XaSessionTest {
   @Test
   void close_doesNotWaitForAHeuristicOutcomeToBeForgotten() throws Exception {
     try (Selaras client =
-        intercepted(
-            (call, passOn) -> {
-              if (!call.target().template().equals("/transactions")) {
-                return passOn.get();
-              }
-              return passOn
-                  .get()
-                  .thenApply(
-                      listed -> {
-                        listed.body().add("heuristic", listed.body().remove("transactions"));
-                        return listed;
-                      });
-            })) {
+        intercepted((call, passOn) -> {
+          if (!call.target().template().equals("/transactions")) {
+            return passOn.get();
+          }
+          return passOn
+              .get()
+              .thenApply(listed -> {
+                listed.body().add("heuristic", listed.body().remove("transactions"));
+                return listed;
+              });
+        })) {
       assertThat(prepared(managerOf(client), ONE).close()).succeedsWithin(Duration.ofMinutes(1));
     }
   }
@@ -341,12 +338,11 @@ class XaSessionTest {
   void rollbackByAnotherThread_laterWorkIsRefusedUntilTheNextTransaction() throws Exception {
     resource.start(ONE, TMNOFLAGS);
     var reaper =
-        new FutureTask<Void>(
-            () -> {
-              resource.end(ONE, TMFAIL);
-              resource.rollback(ONE);
-              return null;
-            });
+        new FutureTask<Void>(() -> {
+          resource.end(ONE, TMFAIL);
+          resource.rollback(ONE);
+          return null;
+        });
     new Thread(reaper).start();
     reaper.get();
     assertThatThrownBy(() -> send(session, "late"))

@@ -88,24 +88,21 @@ final class SpringOutboxTest {
   @Test
   void message_followsTheInnermostTransaction() {
     Outbox outbox = SpringOutbox.start(selaras, database);
-    required.executeWithoutResult(
-        outer -> {
-          outbox.send("q", "undone");
-          transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
-              .executeWithoutResult(inner -> outbox.send("q", "new"));
-          outbox.send("q", "also undone");
-          outer.setRollbackOnly();
-        });
-    required.executeWithoutResult(
-        outer -> {
-          transaction(TransactionDefinition.PROPAGATION_NESTED)
-              .executeWithoutResult(
-                  inner -> {
-                    outbox.send("q", "nested");
-                    inner.setRollbackOnly();
-                  });
-          outbox.send("q", "outer");
-        });
+    required.executeWithoutResult(outer -> {
+      outbox.send("q", "undone");
+      transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+          .executeWithoutResult(inner -> outbox.send("q", "new"));
+      outbox.send("q", "also undone");
+      outer.setRollbackOnly();
+    });
+    required.executeWithoutResult(outer -> {
+      transaction(TransactionDefinition.PROPAGATION_NESTED)
+          .executeWithoutResult(inner -> {
+            outbox.send("q", "nested");
+            inner.setRollbackOnly();
+          });
+      outbox.send("q", "outer");
+    });
 
     assertThat(relayed(outbox)).containsExactly("new", "outer");
   }
@@ -114,22 +111,20 @@ final class SpringOutboxTest {
   void context_isThatOfTheInsert() {
     application
         .withPropertyValues("selaras.context.mdc-keys=tenant")
-        .run(
-            context -> {
-              Outbox outbox = SpringOutbox.start(selaras, database);
-              required.executeWithoutResult(
-                  any -> {
-                    MDC.put("tenant", "acme");
-                    outbox.submit("q", "with");
-                    MDC.remove("tenant");
-                    outbox.send("q", "without");
-                  });
+        .run(context -> {
+          Outbox outbox = SpringOutbox.start(selaras, database);
+          required.executeWithoutResult(any -> {
+            MDC.put("tenant", "acme");
+            outbox.submit("q", "with");
+            MDC.remove("tenant");
+            outbox.send("q", "without");
+          });
 
-              assertThat(relayed(outbox)).containsExactly("with", "without");
-              assertThat(selaras.queue("q").browse("tenant = 'acme'", String.class))
-                  .extracting(ReceivedMessage::content)
-                  .containsExactly("with");
-            });
+          assertThat(relayed(outbox)).containsExactly("with", "without");
+          assertThat(selaras.queue("q").browse("tenant = 'acme'", String.class))
+              .extracting(ReceivedMessage::content)
+              .containsExactly("with");
+        });
   }
 
   @Test
@@ -159,33 +154,31 @@ final class SpringOutboxTest {
   @ParameterizedTest
   @CsvSource({"false, 2", "true, 1"})
   void sendAfterTheEnd_throws_unlessItHasANewTransaction(boolean rollsBack, int callbacks) {
-    application.run(
-        context -> {
-          Outbox outbox = context.getBean(Outbox.class);
-          var separate = new TransactionTemplate(required.getTransactionManager());
-          separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-          List<Throwable> failures = new ArrayList<>();
-          Runnable sends =
-              () -> {
-                failures.add(catchThrowable(() -> outbox.send("q", "direct")));
-                separate.executeWithoutResult(any -> outbox.send("q", "new"));
-                required.executeWithoutResult(
-                    any -> failures.add(catchThrowable(() -> outbox.send("q", "joined"))));
-              };
-          required.executeWithoutResult(
-              status -> {
-                TransactionSynchronizationManager.registerSynchronization(new Late(sends));
-                if (rollsBack) {
-                  status.setRollbackOnly();
-                }
-              });
-          required.executeWithoutResult(any -> outbox.send("q", "new"));
+    application.run(context -> {
+      Outbox outbox = context.getBean(Outbox.class);
+      var separate = new TransactionTemplate(required.getTransactionManager());
+      separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+      List<Throwable> failures = new ArrayList<>();
+      Runnable sends =
+          () -> {
+            failures.add(catchThrowable(() -> outbox.send("q", "direct")));
+            separate.executeWithoutResult(any -> outbox.send("q", "new"));
+            required.executeWithoutResult(
+                any -> failures.add(catchThrowable(() -> outbox.send("q", "joined"))));
+          };
+      required.executeWithoutResult(status -> {
+        TransactionSynchronizationManager.registerSynchronization(new Late(sends));
+        if (rollsBack) {
+          status.setRollbackOnly();
+        }
+      });
+      required.executeWithoutResult(any -> outbox.send("q", "new"));
 
-          assertThat(failures)
-              .hasSize(2 * callbacks)
-              .allSatisfy(it -> assertThat(it).hasMessageContaining("already ended"));
-          assertThat(relayed(outbox)).hasSize(callbacks + 1).containsOnly("new");
-        });
+      assertThat(failures)
+          .hasSize(2 * callbacks)
+          .allSatisfy(it -> assertThat(it).hasMessageContaining("already ended"));
+      assertThat(relayed(outbox)).hasSize(callbacks + 1).containsOnly("new");
+    });
   }
 
   private record Late(Runnable action) implements TransactionSynchronization {
@@ -222,12 +215,10 @@ final class SpringOutboxTest {
   void transactionOfAnotherDatabase_isRefused_evenWithABoundConnection() {
     DataSource second = newDatabase(";AUTOCOMMIT=OFF");
     Outbox outbox = SpringOutbox.start(selaras, second);
-    required.executeWithoutResult(
-        any -> {
-          new JdbcTemplate(second).execute("select 1");
-          assertThatThrownBy(() -> outbox.send("q", ""))
-              .hasMessageContaining("outbox's DataSource");
-        });
+    required.executeWithoutResult(any -> {
+      new JdbcTemplate(second).execute("select 1");
+      assertThatThrownBy(() -> outbox.send("q", "")).hasMessageContaining("outbox's DataSource");
+    });
   }
 
   @Test
@@ -244,13 +235,12 @@ final class SpringOutboxTest {
       var jpa = new TransactionTemplate(new JpaTransactionManager(entities));
       Consumer<String> purchase =
           text ->
-              jpa.executeWithoutResult(
-                  any -> {
-                    SharedEntityManagerCreator.createSharedEntityManager(entities)
-                        .persist(new Purchase());
-                    new JdbcTemplate(database).execute("select 1");
-                    outbox.send("q", text);
-                  });
+              jpa.executeWithoutResult(any -> {
+                SharedEntityManagerCreator.createSharedEntityManager(entities)
+                    .persist(new Purchase());
+                new JdbcTemplate(database).execute("select 1");
+                outbox.send("q", text);
+              });
 
       purchase.accept("first");
       assertThatThrownBy(() -> purchase.accept("duplicate")).hasMessageContaining("primary key");
@@ -263,11 +253,10 @@ final class SpringOutboxTest {
 
     News(Outbox outbox, PlatformTransactionManager manager) {
       new TransactionTemplate(manager)
-          .executeWithoutResult(
-              any -> {
-                outbox.publish("news", "at startup");
-                outbox.send("q", "relayed");
-              });
+          .executeWithoutResult(any -> {
+            outbox.publish("news", "at startup");
+            outbox.send("q", "relayed");
+          });
       Eventually.holds("the relay is at work", BOUND, () -> outbox.status().waiting() < 2);
     }
 
@@ -291,21 +280,19 @@ final class SpringOutboxTest {
                     : passOn.get());
     applicationWith(client)
         .withUserConfiguration(News.class)
-        .run(
-            context -> {
-              Outbox outbox = context.getBean(Outbox.class);
-              required.executeWithoutResult(
-                  any -> {
-                    outbox.publish("news", "later");
-                    outbox.publish("other", "not held");
-                  });
-              Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
-              cannotSubscribe.set(false);
+        .run(context -> {
+          Outbox outbox = context.getBean(Outbox.class);
+          required.executeWithoutResult(any -> {
+            outbox.publish("news", "later");
+            outbox.publish("other", "not held");
+          });
+          Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
+          cannotSubscribe.set(false);
 
-              List<String> received = context.getBean(News.class).received;
-              Eventually.holds("both have arrived", BOUND, () -> received.size() == 2);
-              assertThat(outbox.unrouted()).isOne();
-            });
+          List<String> received = context.getBean(News.class).received;
+          Eventually.holds("both have arrived", BOUND, () -> received.size() == 2);
+          assertThat(outbox.unrouted()).isOne();
+        });
   }
 
   static class Archive {
@@ -336,20 +323,18 @@ final class SpringOutboxTest {
             "spring.jms.subscription-durable=true",
             "spring.jms.client-id=shop")
         .withUserConfiguration(Archive.class)
-        .run(
-            context -> {
-              Outbox outbox = context.getBean(Outbox.class);
-              required.executeWithoutResult(
-                  any ->
-                      List.of("minutes", "other").forEach(topic -> outbox.publish(topic, "early")));
-              Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
-              maySubscribe.complete(null);
+        .run(context -> {
+          Outbox outbox = context.getBean(Outbox.class);
+          required.executeWithoutResult(
+              any -> List.of("minutes", "other").forEach(topic -> outbox.publish(topic, "early")));
+          Eventually.holds("the other topic is served", BOUND, () -> outbox.unrouted() > 0);
+          maySubscribe.complete(null);
 
-              assertThat(context.getBean(Archive.class).received)
-                  .succeedsWithin(BOUND)
-                  .isEqualTo("early");
-              assertThat(outbox.unrouted()).isOne();
-            });
+          assertThat(context.getBean(Archive.class).received)
+              .succeedsWithin(BOUND)
+              .isEqualTo("early");
+          assertThat(outbox.unrouted()).isOne();
+        });
   }
 
   @Test
@@ -378,15 +363,14 @@ final class SpringOutboxTest {
   @Test
   void applicationThatDoesNotInjectIt_startsNoOutbox() {
     new JdbcTemplate(database).execute("drop all objects");
-    application.run(
-        context -> {
-          var meters = new SimpleMeterRegistry();
-          context.getBean("selarasOutboxMetrics", MeterBinder.class).bindTo(meters);
-          assertThat(context.getBean(OutboxHealthIndicator.class).health().getStatus())
-              .hasToString("UP");
-          assertThat(meters.getMeters()).isEmpty();
-          assertThat(context.getBeanFactory().containsSingleton("selarasOutbox")).isFalse();
-        });
+    application.run(context -> {
+      var meters = new SimpleMeterRegistry();
+      context.getBean("selarasOutboxMetrics", MeterBinder.class).bindTo(meters);
+      assertThat(context.getBean(OutboxHealthIndicator.class).health().getStatus())
+          .hasToString("UP");
+      assertThat(meters.getMeters()).isEmpty();
+      assertThat(context.getBeanFactory().containsSingleton("selarasOutbox")).isFalse();
+    });
   }
 
   @Test
@@ -401,18 +385,17 @@ final class SpringOutboxTest {
     new JdbcTemplate(database)
         .execute(
             "insert into selaras_outbox (destination, message_id, entry) values ('queue:q', 'a', '{')");
-    application.run(
-        context -> {
-          var meters = new SimpleMeterRegistry();
-          context.getBean("selarasOutboxMetrics", MeterBinder.class).bindTo(meters);
-          Outbox outbox = context.getBean(Outbox.class);
-          Eventually.holds("the row is refused", BOUND, () -> outbox.refused().size() == 1);
+    application.run(context -> {
+      var meters = new SimpleMeterRegistry();
+      context.getBean("selarasOutboxMetrics", MeterBinder.class).bindTo(meters);
+      Outbox outbox = context.getBean(Outbox.class);
+      Eventually.holds("the row is refused", BOUND, () -> outbox.refused().size() == 1);
 
-          assertThat(context.getBean(OutboxHealthIndicator.class).health().getStatus())
-              .hasToString("STUCK");
-          assertThat(meters.get("selaras.outbox.refused").gauge().value()).isOne();
-          assertThat(meters.get("selaras.outbox.waiting").gauge().value()).isZero();
-        });
+      assertThat(context.getBean(OutboxHealthIndicator.class).health().getStatus())
+          .hasToString("STUCK");
+      assertThat(meters.get("selaras.outbox.refused").gauge().value()).isOne();
+      assertThat(meters.get("selaras.outbox.waiting").gauge().value()).isZero();
+    });
   }
 
   @Test
@@ -420,24 +403,22 @@ final class SpringOutboxTest {
     List<String> warnings = new CopyOnWriteArrayList<>();
     Listening log = new Listening("selaras.spring.outbox", warnings::add);
     try {
-      application.run(
-          context -> {
-            selaras.send("q", "outside");
-            var late = new Late(() -> selaras.send("other", "after the commit"));
-            required.executeWithoutResult(
-                any -> TransactionSynchronizationManager.registerSynchronization(late));
-            required.execute(any -> context.getBean(Outbox.class).submit("other", ""));
-            assertThat(warnings).isEmpty();
-            required.executeWithoutResult(
-                status -> {
-                  selaras.send("q", "inside");
-                  assertThat(warnings).hasSize(1);
-                  selaras.submit("q", "inside");
-                  status.setRollbackOnly();
-                });
-            assertThat(warnings).singleElement().asString().contains("Outbox");
-            assertThat(selaras.queue("q").statistics().depth()).isEqualTo(3);
-          });
+      application.run(context -> {
+        selaras.send("q", "outside");
+        var late = new Late(() -> selaras.send("other", "after the commit"));
+        required.executeWithoutResult(
+            any -> TransactionSynchronizationManager.registerSynchronization(late));
+        required.execute(any -> context.getBean(Outbox.class).submit("other", ""));
+        assertThat(warnings).isEmpty();
+        required.executeWithoutResult(status -> {
+          selaras.send("q", "inside");
+          assertThat(warnings).hasSize(1);
+          selaras.submit("q", "inside");
+          status.setRollbackOnly();
+        });
+        assertThat(warnings).singleElement().asString().contains("Outbox");
+        assertThat(selaras.queue("q").statistics().depth()).isEqualTo(3);
+      });
     } finally {
       log.close();
     }

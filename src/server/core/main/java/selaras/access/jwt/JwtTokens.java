@@ -191,9 +191,8 @@ public final class JwtTokens implements Tokens, AutoCloseable {
   @Override
   public Role roleOf(Set<String> groups) {
     return Stream.of(Role.LIMITED, Role.OPERATOR, Role.CLIENT, Role.READER)
-        .filter(
-            role ->
-                groups.stream().anyMatch(settings.groups().getOrDefault(role, Set.of())::contains))
+        .filter(role ->
+            groups.stream().anyMatch(settings.groups().getOrDefault(role, Set.of())::contains))
         .findFirst()
         .orElse(Role.NONE);
   }

@@ -75,11 +75,10 @@ public final class CacheMemory {
   /** Evicts values for a refused write. Returns whether it may take their place. */
   CompletableFuture<Boolean> makeSpace(Put put, long bytes, MemoryRefusal.Cause cause) {
     return evictFor(put, bytes, cause == MemoryRefusal.Cause.PRINCIPAL_MEMORY)
-        .thenApply(
-            freed -> {
-              policy.noteEvicted(masterOf(put), freed >= bytes ? freed - bytes : freed);
-              return freed >= bytes;
-            });
+        .thenApply(freed -> {
+          policy.noteEvicted(masterOf(put), freed >= bytes ? freed - bytes : freed);
+          return freed >= bytes;
+        });
   }
 
   /**
@@ -107,16 +106,15 @@ public final class CacheMemory {
    * @param isEvictingNode whether this is the one node that shrinks the cache; must not block
    */
   public void shrinkOnGrowth(BooleanSupplier isEvictingNode, Executor threads) {
-    store.onUsageRefreshed(
-        () -> {
-          if (policy.masters().stream().anyMatch(this::isCrowded)
-              && isEvictingNode.getAsBoolean()
-              && !isShrinkDue.getAndSet(true)) {
-            // the periodic call makes up for a failure, and logs it
-            CompletableFuture.runAsync(this::shrink, threads)
-                .whenComplete((done, failure) -> isShrinkDue.set(false));
-          }
-        });
+    store.onUsageRefreshed(() -> {
+      if (policy.masters().stream().anyMatch(this::isCrowded)
+          && isEvictingNode.getAsBoolean()
+          && !isShrinkDue.getAndSet(true)) {
+        // the periodic call makes up for a failure, and logs it
+        CompletableFuture.runAsync(this::shrink, threads)
+            .whenComplete((done, failure) -> isShrinkDue.set(false));
+      }
+    });
   }
 
   /** Gives memory back to growing queues. One node calls this after each sweep. Blocks. */
@@ -136,11 +134,10 @@ public final class CacheMemory {
   private CompletableFuture<Long> evictExcess(Allowances master) {
     return evictor
         .free(master.master(), master.isLimited() ? excessOn(master) : 0, Evictor.ANYBODY)
-        .thenApply(
-            freed -> {
-              policy.noteEvicted(master.master(), freed);
-              return freed;
-            });
+        .thenApply(freed -> {
+          policy.noteEvicted(master.master(), freed);
+          return freed;
+        });
   }
 
   private boolean isCrowded(Allowances master) {

@@ -120,13 +120,8 @@ final class Evictor {
             .toList();
     return Futures.all(round)
         .thenApply(each -> each.stream().mapToLong(Long::longValue).sum())
-        .thenCompose(
-            freed ->
-                free(
-                    master,
-                    bytes - freed,
-                    call,
-                    roundsLeft - (freed > 0 ? 1 : COST_OF_EMPTY_ROUND)));
+        .thenCompose(freed ->
+            free(master, bytes - freed, call, roundsLeft - (freed > 0 ? 1 : COST_OF_EMPTY_ROUND)));
   }
 
   private OptionalInt pickPartition(String master) {
@@ -147,12 +142,11 @@ final class Evictor {
     return store
         .scripts()
         .run(guarded(call.key("PARTITION", key)).data("bytes", bytes))
-        .thenApply(
-            reply -> {
-              List<?> result = (List<?>) reply;
-              evicted.add((Long) result.get(1));
-              counts.set(partition, (Long) result.get(2));
-              return (Long) result.get(0);
-            });
+        .thenApply(reply -> {
+          List<?> result = (List<?>) reply;
+          evicted.add((Long) result.get(1));
+          counts.set(partition, (Long) result.get(2));
+          return (Long) result.get(0);
+        });
   }
 }

@@ -99,11 +99,10 @@ public final class RedisOrigin implements Origin, AutoCloseable {
     ScriptCall show = SHOW.call().key("ENTRY", keys(key).entry());
     return fences
         .run(Optional.of(fence), guard -> scripts.runWithRetries(guard.apply(show)))
-        .thenApply(
-            newest ->
-                newest == null
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(Long.parseLong((String) newest)));
+        .thenApply(newest ->
+            newest == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Long.parseLong((String) newest)));
   }
 
   @Override
@@ -139,11 +138,10 @@ public final class RedisOrigin implements Origin, AutoCloseable {
     return fences
         .run(call.with("is_full", true), put.fence())
         .thenApply(reply -> (List<?>) reply)
-        .thenCompose(
-            reply ->
-                reply.get(3).equals("full")
-                    ? writeAfterEvicting((Long) reply.get(4), call, put, refusal)
-                    : CompletableFuture.completedFuture(answerTo(put, reply)));
+        .thenCompose(reply ->
+            reply.get(3).equals("full")
+                ? writeAfterEvicting((Long) reply.get(4), call, put, refusal)
+                : CompletableFuture.completedFuture(answerTo(put, reply)));
   }
 
   private CompletableFuture<Answer> writeAfterEvicting(

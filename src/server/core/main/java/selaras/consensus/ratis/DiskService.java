@@ -93,22 +93,20 @@ final class DiskService implements AutoCloseable {
         .addMethod(RECORD, answering(question -> disk.get().text()))
         .addMethod(
             LOG,
-            answering(
-                question -> {
-                  String[] parts = question.split(" ", 2);
-                  return log.apply(new NodeId(parts[0]), Fingerprint.parse(parts[1]))
-                      .map(LogReport::text)
-                      .orElse("");
-                }))
+            answering(question -> {
+              String[] parts = question.split(" ", 2);
+              return log.apply(new NodeId(parts[0]), Fingerprint.parse(parts[1]))
+                  .map(LogReport::text)
+                  .orElse("");
+            }))
         .build();
   }
 
   static ServerCallHandler<String, String> answering(UnaryOperator<String> text) {
-    return ServerCalls.asyncUnaryCall(
-        (question, answer) -> {
-          answer.onNext(text.apply(question));
-          answer.onCompleted();
-        });
+    return ServerCalls.asyncUnaryCall((question, answer) -> {
+      answer.onNext(text.apply(question));
+      answer.onCompleted();
+    });
   }
 
   /** Returns the log reports of the nodes that respond in time, or none after an interrupt. */

@@ -96,12 +96,11 @@ final class LeaderCalls implements AutoCloseable {
     // a "stale" read in the terms of Ratis, which does not confirm the leadership itself; the state
     // machine of the leader does
     var type = RaftClientRequest.staleReadRequestType(0);
-    return withLeader(
-        leader ->
-            isMe(leader)
-                ? here.get()
-                : forward(leader, request(clientId, leader, question, type))
-                    .thenApply(reply -> answer.apply(content(reply))));
+    return withLeader(leader ->
+        isMe(leader)
+            ? here.get()
+            : forward(leader, request(clientId, leader, question, type))
+                .thenApply(reply -> answer.apply(content(reply))));
   }
 
   /** Sends a text to all other members, since any of them may lead next. It may be lost. */
@@ -218,17 +217,15 @@ final class LeaderCalls implements AutoCloseable {
     CompletableFuture<RaftClientReply> sent = forwarding.sendRequestAsyncUnordered(request);
     // After an error the stream is unusable, and the next request opens a new one. Closing the old
     // stream can take a while, and the caller of this attempt need not wait for it.
-    sent.whenComplete(
-        (reply, failure) -> {
-          if (failure != null) {
-            background.execute(
-                () -> {
-                  if (mayReconnect.getAsBoolean()) {
-                    forwarding.handleException(leader, failure, true);
-                  }
-                });
+    sent.whenComplete((reply, failure) -> {
+      if (failure != null) {
+        background.execute(() -> {
+          if (mayReconnect.getAsBoolean()) {
+            forwarding.handleException(leader, failure, true);
           }
         });
+      }
+    });
     return sent;
   }
 

@@ -176,14 +176,13 @@ final class LeaderWatch {
    */
   private void act(Runnable action) {
     if (acting.compareAndSet(false, true)) {
-      background.execute(
-          () -> {
-            try {
-              action.run();
-            } finally {
-              acting.set(false);
-            }
-          });
+      background.execute(() -> {
+        try {
+          action.run();
+        } finally {
+          acting.set(false);
+        }
+      });
     }
   }
 
@@ -192,11 +191,10 @@ final class LeaderWatch {
    * it installs a snapshot.
    */
   private void startElection(long term, boolean skipPreVote) {
-    background.execute(
-        () -> {
-          election.startElection(term, skipPreVote);
-          checkSoon();
-        });
+    background.execute(() -> {
+      election.startElection(term, skipPreVote);
+      checkSoon();
+    });
   }
 
   /**

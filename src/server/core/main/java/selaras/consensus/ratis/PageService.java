@@ -106,15 +106,14 @@ final class PageService {
   }
 
   private static ServerCallHandler<byte[], byte[]> answering(DiskCall call) {
-    return ServerCalls.asyncUnaryCall(
-        (question, answer) -> {
-          try {
-            answer.onNext(call.answer(question));
-            answer.onCompleted();
-          } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            answer.onError(Status.ABORTED.withDescription(e.getMessage()).asException());
-          }
-        });
+    return ServerCalls.asyncUnaryCall((question, answer) -> {
+      try {
+        answer.onNext(call.answer(question));
+        answer.onCompleted();
+      } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+        answer.onError(Status.ABORTED.withDescription(e.getMessage()).asException());
+      }
+    });
   }
 
   private static final class RawBytes implements MethodDescriptor.Marshaller<byte[]> {

@@ -239,11 +239,10 @@ final class RaftNode implements AutoCloseable {
     handOver();
     commands.close();
     timer.close();
-    closeInTime(
-        () -> {
-          leader.close();
-          local.server.close();
-        });
+    closeInTime(() -> {
+      leader.close();
+      local.server.close();
+    });
     background.shutdown();
   }
 
@@ -254,11 +253,10 @@ final class RaftNode implements AutoCloseable {
 
   private static void closeInTime(Closeable part) {
     var closing =
-        new FutureTask<Void>(
-            () -> {
-              part.close();
-              return null;
-            });
+        new FutureTask<Void>(() -> {
+          part.close();
+          return null;
+        });
     Thread.ofPlatform().daemon().name("consensus-closing").start(closing);
     try {
       closing.get(CLOSE_BOUND.toMillis(), TimeUnit.MILLISECONDS);
@@ -353,12 +351,10 @@ final class RaftNode implements AutoCloseable {
     /** Ratis may report the same leader more than once. */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
-      background.execute(
-          () -> {
-            commands.leaderChanged();
-            leaderChanges.leads(
-                new NodeId(newLeader.toString()), division.getInfo().getCurrentTerm());
-          });
+      background.execute(() -> {
+        commands.leaderChanged();
+        leaderChanges.leads(new NodeId(newLeader.toString()), division.getInfo().getCurrentTerm());
+      });
     }
 
     @Override

@@ -133,12 +133,11 @@ final class ReplacementRequests implements AutoCloseable {
     Message text = Message.valueOf(change.text());
     return rpc.sendRequestAsyncUnordered(
             LeaderCalls.request(clientId, leader, text, RaftClientRequest.staleReadRequestType(0)))
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null) {
-                rpc.handleException(leader, failure, true);
-              }
-            })
+        .whenComplete((reply, failure) -> {
+          if (failure != null) {
+            rpc.handleException(leader, failure, true);
+          }
+        })
         .thenApply(reply -> LeaderCalls.answer(LeaderCalls.content(reply)));
   }
 

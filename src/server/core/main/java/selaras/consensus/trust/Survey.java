@@ -24,11 +24,10 @@ public record Survey(Set<NodeId> members, Map<NodeId, LogReport> reports) {
 
   /** Returns the members that have committed other entries than this node. */
   public List<NodeId> dissenters(History own) {
-    return matching(
-        report ->
-            report.disagrees()
-                || own.contradicts(report.committed())
-                || report.firstCommands().stream().anyMatch(own.commits()::beganOtherwise));
+    return matching(report ->
+        report.disagrees()
+            || own.contradicts(report.committed())
+            || report.firstCommands().stream().anyMatch(own.commits()::beganOtherwise));
   }
 
   /**
@@ -64,12 +63,11 @@ public record Survey(Set<NodeId> members, Map<NodeId, LogReport> reports) {
         .map(LogReport::confirmed)
         .filter(confirmed -> confirmed.term() >= term && confirmed.index() > lastIndex)
         .findFirst()
-        .map(
-            confirmed ->
-                Damage.of(
-                    Kind.RAFT_LOG,
-                    "the Raft log is outdated: it ends at entry %d, but this node has confirmed entry %d"
-                        .formatted(lastIndex, confirmed.index())));
+        .map(confirmed ->
+            Damage.of(
+                Kind.RAFT_LOG,
+                "the Raft log is outdated: it ends at entry %d, but this node has confirmed entry %d"
+                    .formatted(lastIndex, confirmed.index())));
   }
 
   private List<NodeId> matching(Predicate<LogReport> test) {

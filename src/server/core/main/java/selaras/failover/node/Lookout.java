@@ -107,9 +107,8 @@ final class Lookout implements AutoCloseable {
    */
   Map<String, Sighting> sightings(MasterRecord record) {
     Map<String, Sighting> all = new HashMap<>(sightings);
-    all.replaceAll(
-        (server, sighting) ->
-            sighting instanceof Sighting.Answered answer ? current(server, answer) : sighting);
+    all.replaceAll((server, sighting) ->
+        sighting instanceof Sighting.Answered answer ? current(server, answer) : sighting);
     Set<String> runs = new HashSet<>();
     Comparator<String> byRank =
         Comparator.<String, Boolean>comparing(server -> !server.equals(record.master()))
@@ -159,13 +158,12 @@ final class Lookout implements AutoCloseable {
 
   /** Has those servers probed soon that answer, and have not been seen to reach a position. */
   void probeBehind(Position position) {
-    sightings.forEach(
-        (server, sighting) -> {
-          if (sighting instanceof Sighting.Answered answer
-              && answer.state().position().isBefore(position)) {
-            probeSoon(server);
-          }
-        });
+    sightings.forEach((server, sighting) -> {
+      if (sighting instanceof Sighting.Answered answer
+          && answer.state().position().isBefore(position)) {
+        probeSoon(server);
+      }
+    });
   }
 
   /** Wakes the threads that wait for news. */

@@ -41,13 +41,12 @@ public record MasterLog(
   CompletableFuture<Boolean> write(MasterRecord next) {
     return consensus
         .submit(MasterRegister.command(next))
-        .thenCompose(
-            response -> {
-              consensus.announceCommitted();
-              boolean isWritten = MasterRegister.isWritten(response);
-              return record().revision() >= next.revision()
-                  ? CompletableFuture.completedFuture(isWritten)
-                  : consensus.barrier().thenApply(applied -> isWritten);
-            });
+        .thenCompose(response -> {
+          consensus.announceCommitted();
+          boolean isWritten = MasterRegister.isWritten(response);
+          return record().revision() >= next.revision()
+              ? CompletableFuture.completedFuture(isWritten)
+              : consensus.barrier().thenApply(applied -> isWritten);
+        });
   }
 }

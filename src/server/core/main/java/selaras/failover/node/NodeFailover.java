@@ -324,10 +324,8 @@ public final class NodeFailover
     }
     String taken = "%s has the same redis.own.address as this node. Give each node its own Redis.";
     return rival(now)
-        .map(
-            node ->
-                new StoreWarning(
-                    StoreWarning.Setting.OWN_SERVERS, own, taken.formatted(node), false))
+        .map(node ->
+            new StoreWarning(StoreWarning.Setting.OWN_SERVERS, own, taken.formatted(node), false))
         .map(List::of)
         .orElseGet(() -> FailoverWarnings.of(status(now), now, lookout.clock(), own));
   }
@@ -353,9 +351,8 @@ public final class NodeFailover
       return CompletableFuture.completedFuture(false);
     }
     return log.write(now.record().recovering(now.furthestPosition().orElseThrow()))
-        .thenCompose(
-            isWritten ->
-                isWritten ? CompletableFuture.completedFuture(true) : recover(epoch, attempts - 1));
+        .thenCompose(isWritten ->
+            isWritten ? CompletableFuture.completedFuture(true) : recover(epoch, attempts - 1));
   }
 
   /**

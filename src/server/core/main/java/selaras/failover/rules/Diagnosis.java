@@ -150,11 +150,10 @@ public final class Diagnosis {
     }
     List<String> awaited =
         now.servers().stream()
-            .filter(
-                it ->
-                    !states.containsKey(it)
-                        || states.get(it).wrongSetting().isPresent()
-                        || states.get(it).hasUnloadedDisk())
+            .filter(it ->
+                !states.containsKey(it)
+                    || states.get(it).wrongSetting().isPresent()
+                    || states.get(it).hasUnloadedDisk())
             .toList();
     String detail =
         awaited.isEmpty()
@@ -190,14 +189,10 @@ public final class Diagnosis {
   private Optional<String> possibleLoss() {
     return Election.furthest(now, states)
         .filter(any -> states.values().stream().allMatch(it -> it.wrongSetting().isEmpty()))
-        .map(
-            best ->
-                "The cluster would continue with the data of %s, at the position %s. %s %s"
-                    .formatted(
-                        record.nameOf(best),
-                        states.get(best).position(),
-                        lossAfter(best),
-                        AFTERWARDS));
+        .map(best ->
+            "The cluster would continue with the data of %s, at the position %s. %s %s"
+                .formatted(
+                    record.nameOf(best), states.get(best).position(), lossAfter(best), AFTERWARDS));
   }
 
   private String lossAfter(String best) {
@@ -252,10 +247,9 @@ public final class Diagnosis {
         .or(() -> whyNotFilled(server, state))
         .or(() -> record.epoch() == 0 ? Optional.empty() : now.whyNoVote(server))
         .or(() -> replicaProblem(server, state))
-        .or(
-            () ->
-                Optional.of(UNCERTAIN)
-                    .filter(any -> state.trust() == Trust.UNCERTAIN && !record.isFounding()));
+        .or(() ->
+            Optional.of(UNCERTAIN)
+                .filter(any -> state.trust() == Trust.UNCERTAIN && !record.isFounding()));
   }
 
   private Optional<String> whyNotFilled(String server, ServerState state) {

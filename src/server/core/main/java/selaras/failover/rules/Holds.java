@@ -85,12 +85,11 @@ final class Holds {
    * Forgets the seal of each server that an operator has changed since, so that it is read anew.
    */
   void forgetOutdatedSeals(Situation now) {
-    held.forEach(
-        (server, hold) ->
-            now.answerOf(server)
-                .filter(answer -> hold.sealed != null && answer.askedAt() > hold.sealedAt)
-                .filter(answer -> !isAsSealed(answer.state(), hold.sealed))
-                .ifPresent(any -> hold.sealed = null));
+    held.forEach((server, hold) ->
+        now.answerOf(server)
+            .filter(answer -> hold.sealed != null && answer.askedAt() > hold.sealedAt)
+            .filter(answer -> !isAsSealed(answer.state(), hold.sealed))
+            .ifPresent(any -> hold.sealed = null));
   }
 
   private static boolean isAsSealed(ServerState now, ServerState sealed) {
@@ -114,11 +113,10 @@ final class Holds {
   /** Returns the states at their seals of those servers that still answer in the same run. */
   SortedMap<String, ServerState> votes(Map<String, ServerState> answering) {
     var votes = new TreeMap<String, ServerState>();
-    answering.forEach(
-        (server, state) ->
-            sealed(server, state.run())
-                .filter(any -> held.get(server).isVote)
-                .ifPresent(vote -> votes.put(server, vote)));
+    answering.forEach((server, state) ->
+        sealed(server, state.run())
+            .filter(any -> held.get(server).isVote)
+            .ifPresent(vote -> votes.put(server, vote)));
     return votes;
   }
 }

@@ -129,12 +129,11 @@ final class MasterReview {
       return Optional.of(name + " has a version that not all servers can copy");
     }
     return rule.decide(now.handicapsOf(now.record().master()), contenders(now), now.now())
-        .map(
-            move ->
-                move.cause() == Handicap.WRONG_CLOCK
-                    ? name + " has a wrong clock"
-                    : "%s took %d ms to sync its disk"
-                        .formatted(name, now.disks().handover().orElseThrow().millis()));
+        .map(move ->
+            move.cause() == Handicap.WRONG_CLOCK
+                ? name + " has a wrong clock"
+                : "%s took %d ms to sync its disk"
+                    .formatted(name, now.disks().handover().orElseThrow().millis()));
   }
 
   private static List<RoleRule.Contender> contenders(Situation now) {

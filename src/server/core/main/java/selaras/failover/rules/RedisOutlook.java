@@ -89,9 +89,8 @@ public final class RedisOutlook {
         || now.masterFault().isPresent()
         || now.states().entrySet().stream()
             .filter(server -> !server.getKey().equals(master))
-            .anyMatch(
-                server ->
-                    !server.getValue().follows(master)
-                        || progress.isCutOff(server.getKey(), patience / 2));
+            .anyMatch(server ->
+                !server.getValue().follows(master)
+                    || progress.isCutOff(server.getKey(), patience / 2));
   }
 }

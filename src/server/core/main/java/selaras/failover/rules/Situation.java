@@ -208,10 +208,9 @@ public record Situation(
   /** Returns the servers that are sure to read a full copy of this one, which is one of them. */
   List<String> readersOf(String server) {
     return stateOf(server).stream()
-        .flatMap(
-            source ->
-                states().entrySet().stream()
-                    .filter(other -> other.getValue().version().reads(source.version())))
+        .flatMap(source ->
+            states().entrySet().stream()
+                .filter(other -> other.getValue().version().reads(source.version())))
         .map(Map.Entry::getKey)
         .toList();
   }

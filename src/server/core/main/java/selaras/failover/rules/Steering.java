@@ -134,10 +134,9 @@ public final class Steering {
     var sightings = new HashMap<>(all.sightings());
     sightings
         .entrySet()
-        .removeIf(
-            entry ->
-                entry.getValue() instanceof Sighting.Answered answer
-                    && answer.askedAt() <= Math.max(time, holds.steeredAt(entry.getKey())));
+        .removeIf(entry ->
+            entry.getValue() instanceof Sighting.Answered answer
+                && answer.askedAt() <= Math.max(time, holds.steeredAt(entry.getKey())));
     return new Situation(all.record(), all.members(), sightings, all.now(), all.disks());
   }
 
@@ -164,11 +163,10 @@ public final class Steering {
     return all.now() - phaseSince < DRAIN_MAX
         && all.stateOf(master)
             .filter(Steering::isMaster)
-            .filter(
-                state ->
-                    !progress.hasStoodStill(master, QUIET)
-                        || !MajorityProof.isStored(all, state.position())
-                        || awaitsReplica(all, state.position()))
+            .filter(state ->
+                !progress.hasStoodStill(master, QUIET)
+                    || !MajorityProof.isStored(all, state.position())
+                    || awaitsReplica(all, state.position()))
             .isPresent();
   }
 

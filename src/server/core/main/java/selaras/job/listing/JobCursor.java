@@ -40,10 +40,8 @@ public record JobCursor(long time, String queue, String id) {
     try {
       return Optional.of(TEXT.matcher(text))
           .filter(Matcher::matches)
-          .map(
-              it ->
-                  new JobCursor(
-                      Long.parseLong(it.group(1)), decode(it.group(2)), decode(it.group(3))));
+          .map(it ->
+              new JobCursor(Long.parseLong(it.group(1)), decode(it.group(2)), decode(it.group(3))));
     } catch (IllegalArgumentException notBase64) {
       return Optional.empty();
     }

@@ -57,18 +57,17 @@ public final class FormerQueues {
     return store
         .scripts()
         .runWithRetries(call(queue))
-        .thenApply(
-            reply -> {
-              String present = (String) ((List<?>) reply).get(0);
-              String former = (String) ((List<?>) reply).get(1);
-              return IntStream.of(
-                      present.isEmpty() ? 0 : catalog.partitionsIn(present),
-                      former.isEmpty() ? 0 : Entry.parse(former).partitions())
-                  .filter(count -> count > 0)
-                  .distinct()
-                  .boxed()
-                  .toList();
-            });
+        .thenApply(reply -> {
+          String present = (String) ((List<?>) reply).get(0);
+          String former = (String) ((List<?>) reply).get(1);
+          return IntStream.of(
+                  present.isEmpty() ? 0 : catalog.partitionsIn(present),
+                  former.isEmpty() ? 0 : Entry.parse(former).partitions())
+              .filter(count -> count > 0)
+              .distinct()
+              .boxed()
+              .toList();
+        });
   }
 
   private static ScriptCall call(String queue) {
@@ -85,10 +84,9 @@ public final class FormerQueues {
   /** Returns the partitions that may hold job history of deleted queues. Blocks. */
   public List<Partition> partitions() {
     return entries().entrySet().stream()
-        .flatMap(
-            it ->
-                IntStream.range(0, Entry.parse(it.getValue()).mostPartitions())
-                    .mapToObj(index -> new Partition(it.getKey(), index)))
+        .flatMap(it ->
+            IntStream.range(0, Entry.parse(it.getValue()).mostPartitions())
+                .mapToObj(index -> new Partition(it.getKey(), index)))
         .toList();
   }
 

@@ -82,10 +82,9 @@ public final class JobInputs {
     List<JobHead> heads = calls.jobHeads(home, jobs.stream().map(it -> it.name().id()).toList());
     List<Found> found =
         IntStream.range(0, jobs.size())
-            .mapToObj(
-                i ->
-                    new Found(
-                        jobs.get(i), heads.get(i), originalOf(jobs.get(i)).flatMap(originals::get)))
+            .mapToObj(i ->
+                new Found(
+                    jobs.get(i), heads.get(i), originalOf(jobs.get(i)).flatMap(originals::get)))
             .toList();
     var copies = readSome(found.stream().flatMap(it -> copyOf(it).stream()));
     return found.stream()
@@ -110,18 +109,16 @@ public final class JobInputs {
     Map<Location, Optional<Input>> read = new HashMap<>();
     locations
         .collect(Collectors.groupingBy(Location::partition))
-        .forEach(
-            (partition, its) -> {
-              ScriptCall call =
-                  Described.call(its.size(), BYTES_AT_ONCE)
-                      .data("seqs", its, it -> it.id.sequence());
-              Described reply = calls.describe(partition, call);
-              its.subList(0, reply.looked()).forEach(it -> read.put(it, Optional.empty()));
-              for (Described.Row row : reply.rows()) {
-                var input = new Input(partition, row.shown().message(), row.inspected());
-                read.replace(new Location(partition.queue(), input.id()), Optional.of(input));
-              }
-            });
+        .forEach((partition, its) -> {
+          ScriptCall call =
+              Described.call(its.size(), BYTES_AT_ONCE).data("seqs", its, it -> it.id.sequence());
+          Described reply = calls.describe(partition, call);
+          its.subList(0, reply.looked()).forEach(it -> read.put(it, Optional.empty()));
+          for (Described.Row row : reply.rows()) {
+            var input = new Input(partition, row.shown().message(), row.inspected());
+            read.replace(new Location(partition.queue(), input.id()), Optional.of(input));
+          }
+        });
     return read;
   }
 }

@@ -112,9 +112,8 @@ public final class RedisJobs implements Jobs {
             (context, partition) ->
                 context
                     .begin(partition, call)
-                    .thenApply(
-                        reply ->
-                            Optional.of(StoredJobs.links(partition, ((List<?>) reply).getFirst()))))
+                    .thenApply(reply ->
+                        Optional.of(StoredJobs.links(partition, ((List<?>) reply).getFirst()))))
         .thenApply(it -> it.orElse(RerunLinks.NONE));
   }
 
@@ -128,25 +127,24 @@ public final class RedisJobs implements Jobs {
     List<Object> join = ArchivedJoin.in(page, id).map(ArchivedJoin::progress).orElse(List.of());
     RunNotes notes = page.notes(id);
     return page.job(id)
-        .<List<?>>map(
-            it ->
-                List.of(
-                    id,
-                    it.head().state(),
-                    it.reason(),
-                    it.value(),
-                    it.progress(),
-                    it.head().message(),
-                    it.head().owner(),
-                    "",
-                    it.head().created(),
-                    it.head().started(),
-                    it.head().ended(),
-                    it.head().deliveries(),
-                    0L,
-                    join,
-                    List.of(notes.previous(), "", "", notes.origin()),
-                    Long.parseLong(it.more().getOrDefault("last_started", "0"))))
+        .<List<?>>map(it ->
+            List.of(
+                id,
+                it.head().state(),
+                it.reason(),
+                it.value(),
+                it.progress(),
+                it.head().message(),
+                it.head().owner(),
+                "",
+                it.head().created(),
+                it.head().started(),
+                it.head().ended(),
+                it.head().deliveries(),
+                0L,
+                join,
+                List.of(notes.previous(), "", "", notes.origin()),
+                Long.parseLong(it.more().getOrDefault("last_started", "0"))))
         .orElse(List.of());
   }
 
@@ -167,13 +165,12 @@ public final class RedisJobs implements Jobs {
     List<Integer> present =
         context.exists() ? List.of(context.definition().partitions()) : List.of();
     return findIn(present, name, call)
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? completedFuture(found)
-                    : former
-                        .partitionCounts(name.queue())
-                        .thenCompose(all -> findIn(without(all, present), name, call)));
+        .thenCompose(found ->
+            found.isPresent()
+                ? completedFuture(found)
+                : former
+                    .partitionCounts(name.queue())
+                    .thenCompose(all -> findIn(without(all, present), name, call)));
   }
 
   private static List<Integer> without(List<Integer> all, List<Integer> some) {

@@ -74,12 +74,11 @@ public final class RedisJoins implements Joins {
 
   @Override
   public JoinOutcome create(NewJoin join, JoinCaller caller) {
-    return changes.run(
-        () ->
-            calls.withQueueBlocking(
-                join.name().queue(),
-                cached -> join.message().flatMap(it -> refusal(it, join.name(), cached)).isEmpty(),
-                it -> it.exists() ? create(join, caller, it) : createWithQueue(join, caller, it)));
+    return changes.run(() ->
+        calls.withQueueBlocking(
+            join.name().queue(),
+            cached -> join.message().flatMap(it -> refusal(it, join.name(), cached)).isEmpty(),
+            it -> it.exists() ? create(join, caller, it) : createWithQueue(join, caller, it)));
   }
 
   private JoinOutcome createWithQueue(NewJoin join, JoinCaller caller, PartitionContext context) {
@@ -97,12 +96,11 @@ public final class RedisJoins implements Joins {
     Optional<ProduceOutcome> refusal =
         join.message()
             .flatMap(message -> refusal(message, join.name(), definition))
-            .or(
-                () ->
-                    calls.admit(
-                        homeOf(join.name(), definition),
-                        caller.owner(),
-                        join.message().map(NewMessage::bytes).orElse(0)));
+            .or(() ->
+                calls.admit(
+                    homeOf(join.name(), definition),
+                    caller.owner(),
+                    join.message().map(NewMessage::bytes).orElse(0)));
     if (refusal.isPresent()) {
       return new JoinOutcome.QueueRefuses(refusal.get());
     }
@@ -167,15 +165,14 @@ public final class RedisJoins implements Joins {
   @Override
   public JoinOutcome add(JobName join, List<NewPart> parts, JoinCaller caller) {
     var queues = new AddPartsCall.Queues(catalog, work, calls);
-    return changes.run(
-        () ->
-            calls.withQueueBlocking(
-                join.queue(),
-                it ->
-                    it.exists()
-                        ? new AddPartsCall(queues, it, parts, caller)
-                            .run(homeOf(join, it.definition()), join.id())
-                        : JoinOutcome.Refused.NO_SUCH_JOIN));
+    return changes.run(() ->
+        calls.withQueueBlocking(
+            join.queue(),
+            it ->
+                it.exists()
+                    ? new AddPartsCall(queues, it, parts, caller)
+                        .run(homeOf(join, it.definition()), join.id())
+                    : JoinOutcome.Refused.NO_SUCH_JOIN));
   }
 
   @Override
@@ -199,10 +196,9 @@ public final class RedisJoins implements Joins {
             jobs.find(
                 join,
                 (context, home) -> context.begin(home, call).thenApply(it -> Found.in(home, it))))
-        .flatMap(
-            it ->
-                new PartsReader(calls, it.home, storedName(join.id()))
-                    .complete(it.reply, which, after, max));
+        .flatMap(it ->
+            new PartsReader(calls, it.home, storedName(join.id()))
+                .complete(it.reply, which, after, max));
   }
 
   @Override

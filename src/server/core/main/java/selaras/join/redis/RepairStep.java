@@ -148,14 +148,13 @@ final class RepairStep {
     List<String> missing = new ArrayList<>();
     names.stream()
         .collect(Collectors.groupingBy(StoredJoin::partitionIn))
-        .forEach(
-            (home, its) -> {
-              ScriptCall call = AddPartsCall.LINK.call().data("ids", its, StoredJoin::idIn);
-              List<?> words = (List<?>) calls.run(home, PartitionCalls.linked(call, link));
-              IntStream.range(0, its.size())
-                  .filter(i -> !words.get(i).equals("linked"))
-                  .forEach(i -> missing.add(its.get(i)));
-            });
+        .forEach((home, its) -> {
+          ScriptCall call = AddPartsCall.LINK.call().data("ids", its, StoredJoin::idIn);
+          List<?> words = (List<?>) calls.run(home, PartitionCalls.linked(call, link));
+          IntStream.range(0, its.size())
+              .filter(i -> !words.get(i).equals("linked"))
+              .forEach(i -> missing.add(its.get(i)));
+        });
     return missing;
   }
 

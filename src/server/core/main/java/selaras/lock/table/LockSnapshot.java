@@ -151,10 +151,9 @@ public final class LockSnapshot {
 
   private static List<Delay> delays(LockState state) {
     return state.resources.values().stream()
-        .flatMap(
-            resource ->
-                resource.delays.entrySet().stream()
-                    .map(delay -> new Delay(resource.name, delay.getKey(), delay.getValue())))
+        .flatMap(resource ->
+            resource.delays.entrySet().stream()
+                .map(delay -> new Delay(resource.name, delay.getKey(), delay.getValue())))
         .toList();
   }
 

@@ -185,11 +185,10 @@ final class LockState {
   void endDelays(Resource resource, long millis) {
     resource
         .endDelays(millis)
-        .forEach(
-            (holderId, until) -> {
-              footprint.add(Part.DELAY, holderId, -MemoryEstimate.ofDelay(resource.name, holderId));
-              forgetEndOfDelay(resource, until);
-            });
+        .forEach((holderId, until) -> {
+          footprint.add(Part.DELAY, holderId, -MemoryEstimate.ofDelay(resource.name, holderId));
+          forgetEndOfDelay(resource, until);
+        });
   }
 
   /**

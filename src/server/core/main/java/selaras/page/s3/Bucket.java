@@ -82,13 +82,12 @@ final class Bucket {
   void put(String name, byte[] bytes) throws IOException {
     byte[] md5 = md5(bytes);
     AwsReply reply =
-        send(
-            s3 ->
-                object(s3, name)
-                    .method(HttpMethod.PUT)
-                    .header("Content-Type", "application/octet-stream")
-                    .header("Content-MD5", Base64.getEncoder().encodeToString(md5))
-                    .requestBody(bytes));
+        send(s3 ->
+            object(s3, name)
+                .method(HttpMethod.PUT)
+                .header("Content-Type", "application/octet-stream")
+                .header("Content-MD5", Base64.getEncoder().encodeToString(md5))
+                .requestBody(bytes));
     if (reply.status() / 100 != 2) {
       throw refusal("a write", reply);
     }
@@ -155,16 +154,15 @@ final class Bucket {
 
   private Listing list(String beginning, Map<String, String> start) throws IOException {
     AwsReply reply =
-        send(
-            s3 -> {
-              Request request =
-                  s3.url(settings.url() + "/")
-                      .query("list-type", "2")
-                      .query("max-keys", Integer.toString(limits.namesAtOnce))
-                      .query("prefix", settings.prefix() + beginning);
-              start.forEach(request::query);
-              return request;
-            });
+        send(s3 -> {
+          Request request =
+              s3.url(settings.url() + "/")
+                  .query("list-type", "2")
+                  .query("max-keys", Integer.toString(limits.namesAtOnce))
+                  .query("prefix", settings.prefix() + beginning);
+          start.forEach(request::query);
+          return request;
+        });
     if (reply.status() != AwsReply.OK) {
       throw refusal("a listing", reply);
     }

@@ -70,12 +70,11 @@ public final class LongPolls {
     credit.grant(grant);
     if (!outcome.isDone()) {
       connection.endOfWait().thenRun(() -> credit.end(grant.pool(), grant.number()));
-      outcome.whenComplete(
-          (any, failure) -> {
-            if (outcome.isCancelled()) {
-              credit.abandon();
-            }
-          });
+      outcome.whenComplete((any, failure) -> {
+        if (outcome.isCancelled()) {
+          credit.abandon();
+        }
+      });
     }
     return outcome;
   }
@@ -88,13 +87,12 @@ public final class LongPolls {
   /** Tries once to settle a message. The result is whether the queue has responded. */
   public CompletableFuture<Boolean> trySettle(String queue, LeaseCommand command) {
     return Futures.begun(() -> queues.settle(queue, command))
-        .handle(
-            (outcome, failure) -> {
-              if (failure != null) {
-                LOG.log(Level.DEBUG, "a message was not settled; its lease will end", failure);
-              }
-              return failure == null;
-            });
+        .handle((outcome, failure) -> {
+          if (failure != null) {
+            LOG.log(Level.DEBUG, "a message was not settled; its lease will end", failure);
+          }
+          return failure == null;
+        });
   }
 
   private final class Poll implements PoolRecipient {

@@ -191,11 +191,10 @@ public final class Dispatcher implements AutoCloseable {
     if (!calls.isEmpty()) {
       Runnable all =
           () ->
-              CallBatch.inOneRoundTrip(
-                  () -> {
-                    calls.forEach(Runnable::run);
-                    return null;
-                  });
+              CallBatch.inOneRoundTrip(() -> {
+                calls.forEach(Runnable::run);
+                return null;
+              });
       run(all, duty == Duty.REPORTS_AND_CALLS);
     }
     reported.forEach(credit -> run(credit::reportNext, duty != Duty.NOTHING));
@@ -256,16 +255,14 @@ public final class Dispatcher implements AutoCloseable {
               lease.member.queue.check().run();
               return store.consume(lease.queue(), lease.command);
             })
-        .handle(
-            (found, failure) -> {
-              endLease(lease, found, failure);
-              return null;
-            })
-        .exceptionally(
-            bug -> {
-              LOG.log(Level.ERROR, "the result of a lease was not dispatched", bug);
-              return null;
-            });
+        .handle((found, failure) -> {
+          endLease(lease, found, failure);
+          return null;
+        })
+        .exceptionally(bug -> {
+          LOG.log(Level.ERROR, "the result of a lease was not dispatched", bug);
+          return null;
+        });
   }
 
   /** A busy queue counts as empty for a consumer that waits, since a notification follows. */
@@ -295,14 +292,13 @@ public final class Dispatcher implements AutoCloseable {
                 it -> new LeaseCommand.HandBack(it.receipt().toString(), Optional.empty()))
             .toList();
     Futures.begun(() -> store.settleAll(messages.queue(), commands))
-        .handle(
-            (outcomes, failure) -> {
-              if (failure != null) {
-                LOG.log(Level.DEBUG, "messages were not returned; their leases will end", failure);
-              }
-              apply(Duty.REPORTS, () -> state.queues().returned(messages.queue()));
-              return null;
-            });
+        .handle((outcomes, failure) -> {
+          if (failure != null) {
+            LOG.log(Level.DEBUG, "messages were not returned; their leases will end", failure);
+          }
+          apply(Duty.REPORTS, () -> state.queues().returned(messages.queue()));
+          return null;
+        });
   }
 
   private void setAlarm() {
@@ -337,11 +333,10 @@ public final class Dispatcher implements AutoCloseable {
       var empty = new CompletableFuture<Set<String>>();
       checked = empty;
       empty.thenAccept(found -> apply(Duty.NOTHING, () -> state.queues().endCheck(check, found)));
-      threads.execute(
-          () ->
-              Futures.begun(() -> Polling.get(() -> store.emptyAmong(check.queues())))
-                  .exceptionally(failure -> Set.of())
-                  .thenAcceptAsync(empty::complete, threads));
+      threads.execute(() ->
+          Futures.begun(() -> Polling.get(() -> store.emptyAmong(check.queues())))
+              .exceptionally(failure -> Set.of())
+              .thenAcceptAsync(empty::complete, threads));
     }
     synchronized (this) {
       state.checkInvariants();

@@ -53,11 +53,10 @@ final class Turns {
     pool.leases.reset();
     pool.members =
         its.stream()
-            .map(
-                it -> {
-                  Line line = queues.of(it.name()).enter(Line.Key.of(it.terms()));
-                  return new Member(pool, pool.shares, it, line, timeline.event());
-                })
+            .map(it -> {
+              Line line = queues.of(it.name()).enter(Line.Key.of(it.terms()));
+              return new Member(pool, pool.shares, it, line, timeline.event());
+            })
             .toList();
     if (pool.latestNumber > 1 && its.size() > 1) {
       // Over HTTP, each grant gets a new pool. These delays let each queue be first by its weight.

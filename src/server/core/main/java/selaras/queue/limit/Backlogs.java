@@ -189,12 +189,10 @@ public final class Backlogs {
     return Stream.concat(limits.disk().stream(), limits.size().or(this::memoryLimit).stream())
         .min(Comparator.comparingLong(fitting))
         .filter(it -> limits.isDepthChosen() && fitting.applyAsLong(it) < wanted)
-        .map(
-            it -> {
-              String but =
-                  "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
-              return warning(limits.depth(), Limit.messagesText(wanted), but, it);
-            });
+        .map(it -> {
+          String but = "but at most " + Limit.messagesText(fitting.applyAsLong(it)) + " fit into";
+          return warning(limits.depth(), Limit.messagesText(wanted), but, it);
+        });
   }
 
   private Optional<Limit> memoryLimit() {

@@ -21,11 +21,9 @@ public final class MemoryFullness {
   public static Optional<Fullness> of(List<Allowances> masters) {
     return masters.stream()
         .filter(Allowances::isLimited)
-        .map(
-            it ->
-                new Fullness(
-                    limitOf(it.capacity()).on(it.master()),
-                    Math.min(it.usedBytes(), it.capacity())))
+        .map(it ->
+            new Fullness(
+                limitOf(it.capacity()).on(it.master()), Math.min(it.usedBytes(), it.capacity())))
         .max(Comparator.comparingDouble(Fullness::ratio));
   }
 

@@ -75,16 +75,13 @@ public final class OriginRedrives {
     Map<Partition, List<Delivery>> byOrigin = new HashMap<>();
     for (Delivery delivery : deliveries) {
       DeadLetterHistory.originOf(delivery.message())
-          .flatMap(
-              origin ->
-                  definitions
-                      .computeIfAbsent(origin, catalog::latest)
-                      .map(
-                          it ->
-                              it.partitionFor(
-                                  origin,
-                                  DeadLetterHistory.redriven(source, delivery, origin, it)
-                                      .routingKey(""))))
+          .flatMap(origin ->
+              definitions
+                  .computeIfAbsent(origin, catalog::latest)
+                  .map(it ->
+                      it.partitionFor(
+                          origin,
+                          DeadLetterHistory.redriven(source, delivery, origin, it).routingKey(""))))
           .ifPresent(it -> byOrigin.computeIfAbsent(it, any -> new ArrayList<>()).add(delivery));
     }
     return byOrigin;

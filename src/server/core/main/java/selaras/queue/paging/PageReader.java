@@ -70,29 +70,26 @@ public final class PageReader implements PagedTexts {
       return running;
     }
     inTime(slice.page(), () -> loadAndKeep(slice))
-        .whenComplete(
-            (texts, thrown) -> {
-              reading.remove(slice.page());
-              Futures.end(done, texts, thrown);
-            });
+        .whenComplete((texts, thrown) -> {
+          reading.remove(slice.page());
+          Futures.end(done, texts, thrown);
+        });
     return done;
   }
 
   /** Runs a task on another thread, unless none gets to it in time. */
   private <T> CompletableFuture<T> inTime(PageName page, Supplier<T> task) {
-    return Futures.begun(
-        () ->
-            within(limits.maxWait(), page, CompletableFuture.supplyAsync(task, limits.threads())));
+    return Futures.begun(() ->
+        within(limits.maxWait(), page, CompletableFuture.supplyAsync(task, limits.threads())));
   }
 
   private <T> CompletableFuture<T> within(Duration time, PageName page, CompletableFuture<T> work) {
     return work.orTimeout(time.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionallyCompose(
-            thrown ->
-                CompletableFuture.failedFuture(
-                    Futures.causeOf(thrown) instanceof TimeoutException
-                        ? unreadable(page, new IOException("it takes too long"))
-                        : thrown));
+        .exceptionallyCompose(thrown ->
+            CompletableFuture.failedFuture(
+                Futures.causeOf(thrown) instanceof TimeoutException
+                    ? unreadable(page, new IOException("it takes too long"))
+                    : thrown));
   }
 
   /** A failure to read ahead is left to the call that will need the page. */
@@ -137,12 +134,11 @@ public final class PageReader implements PagedTexts {
     return readOnce(new PageSlice(page, List.of()))
         .thenCompose(
             whole -> inTime(page, () -> catalog.completeIndex(partition, page, whole.all())))
-        .thenCompose(
-            isComplete ->
-                isComplete
-                    ? completedFuture(null)
-                    : CompletableFuture.failedFuture(
-                        unreadable(page, new IOException("it has other messages than its index"))));
+        .thenCompose(isComplete ->
+            isComplete
+                ? completedFuture(null)
+                : CompletableFuture.failedFuture(
+                    unreadable(page, new IOException("it has other messages than its index"))));
   }
 
   private PageTexts checked(PageTexts whole, PageSlice slice) {

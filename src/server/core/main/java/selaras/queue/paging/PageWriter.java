@@ -91,10 +91,8 @@ public final class PageWriter {
             .archive()
             .draft(partition, rules)
             .filter(it -> it.mayHaveMore() || it.bytes() >= minBytes);
-    first.ifPresent(
-        it ->
-            moves.add(
-                CompletableFuture.runAsync(() -> archive(partition, it, wantedBytes), threads)));
+    first.ifPresent(it ->
+        moves.add(CompletableFuture.runAsync(() -> archive(partition, it, wantedBytes), threads)));
     return first.map(it -> it.mayHaveMore() ? wantedBytes : it.bytes()).orElse(0L);
   }
 

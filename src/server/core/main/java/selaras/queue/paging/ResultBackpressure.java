@@ -42,11 +42,10 @@ public record ResultBackpressure(MemoryPolicy memory, String master, Executor ca
     }
     return isBehind
         .get()
-        .thenCompose(
-            waits ->
-                waits
-                    ? pause().thenCompose(over -> waitForPager(bytes, isBehind, deadline))
-                    : completedFuture(null));
+        .thenCompose(waits ->
+            waits
+                ? pause().thenCompose(over -> waitForPager(bytes, isBehind, deadline))
+                : completedFuture(null));
   }
 
   private CompletableFuture<Void> pause() {

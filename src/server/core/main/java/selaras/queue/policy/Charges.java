@@ -32,10 +32,8 @@ public final class Charges {
 
   private void add(String queue, Map<String, Holdings> bySender) {
     Map<Owner, Holdings> here = new HashMap<>();
-    bySender.forEach(
-        (sender, held) ->
-            here.merge(
-                sender.isEmpty() ? creatorOf(queue) : new Owner(sender), held, Holdings::plus));
+    bySender.forEach((sender, held) ->
+        here.merge(sender.isEmpty() ? creatorOf(queue) : new Owner(sender), held, Holdings::plus));
     here.forEach((principal, held) -> byPrincipal.merge(principal, held, Holdings::plus));
     here.keySet().forEach(principal -> queueCounts.merge(principal, 1, Integer::sum));
     byQueue.put(queue, here);

@@ -128,11 +128,10 @@ final class ConsumeCall {
 
   CompletableFuture<List<Delivery>> run() {
     return takeRemembered(0)
-        .thenCompose(
-            done ->
-                taken.isEmpty() && neededBytes == 0
-                    ? take(0).handle((all, failure) -> result(failure))
-                    : CompletableFuture.completedFuture(result(null)));
+        .thenCompose(done ->
+            taken.isEmpty() && neededBytes == 0
+                ? take(0).handle((all, failure) -> result(failure))
+                : CompletableFuture.completedFuture(result(null)));
   }
 
   /**
@@ -232,11 +231,10 @@ final class ConsumeCall {
       return takeMatches(partition, max, command.selector().get());
     }
     return lease(partition, call(partition, max))
-        .thenCompose(
-            result ->
-                result.isDone() || rounds.decrementAndGet() < 0
-                    ? CompletableFuture.completedFuture(null)
-                    : take(partition, max));
+        .thenCompose(result ->
+            result.isDone() || rounds.decrementAndGet() < 0
+                ? CompletableFuture.completedFuture(null)
+                : take(partition, max));
   }
 
   /** Takes matches. If the search has not ended, a waiting consumer is woken to go on with it. */
@@ -254,11 +252,10 @@ final class ConsumeCall {
                 found ->
                     waitingMatches(source, max, found)
                         .thenCompose(waiting -> offer(partition, max, found, waiting))))
-        .thenCompose(
-            isComplete ->
-                isComplete || !command.waits() || !taken.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : partitions.run(partition, QueueScripts.WAKE.call()).thenRun(() -> {}));
+        .thenCompose(isComplete ->
+            isComplete || !command.waits() || !taken.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : partitions.run(partition, QueueScripts.WAKE.call()).thenRun(() -> {}));
   }
 
   private CompletableFuture<WaitingMatches> waitingMatches(
@@ -407,12 +404,11 @@ final class ConsumeCall {
         .caller()
         .consumer()
         .filter(it -> it.followsGroups() && !command.autoAck())
-        .map(
-            it ->
-                it.behind().stream()
-                    .filter(id -> id.partition() == partition.index())
-                    .map(MessageId::sequence)
-                    .collect(Collectors.joining(",", ",", "")))
+        .map(it ->
+            it.behind().stream()
+                .filter(id -> id.partition() == partition.index())
+                .map(MessageId::sequence)
+                .collect(Collectors.joining(",", ",", "")))
         .orElse("one");
   }
 
@@ -424,14 +420,13 @@ final class ConsumeCall {
     return partitions
         .runOnce(
             partition, VERB, request, held.isEmpty() ? call : PagedReplies.withHeld(call, held))
-        .thenCompose(
-            reply -> {
-              var answer = new ConsumeReply((List<?>) reply);
-              CompletableFuture<Offered> result = readOrAskAgain(partition, call, answer, held);
-              return answer.hasMadeDeadLetters()
-                  ? parts.deadLetters.move(partition, definition).thenCompose(moved -> result)
-                  : result;
-            });
+        .thenCompose(reply -> {
+          var answer = new ConsumeReply((List<?>) reply);
+          CompletableFuture<Offered> result = readOrAskAgain(partition, call, answer, held);
+          return answer.hasMadeDeadLetters()
+              ? parts.deadLetters.move(partition, definition).thenCompose(moved -> result)
+              : result;
+        });
   }
 
   private CompletableFuture<Offered> readOrAskAgain(
@@ -493,19 +488,16 @@ final class ConsumeCall {
             new PackedMessage.Columns(answer.messageColumns()),
             held,
             leaseTime().dividedBy(2))
-        .thenApply(
-            read -> {
-              for (Delivery it : read.deliveries()) {
-                String checkpoint =
-                    checkpoints.getOrDefault(it.receipt().messageId().sequence(), "");
-                taken.add(it.limitedBy(timeLimit()).withCheckpoint(checkpoint));
-              }
-              if (read.isWhole() && definition.partitions() == 1) {
-                taken.add(
-                    taken.removeLast().endingCall(outcome.equals("emptied"), answer.position()));
-              }
-              return offered;
-            });
+        .thenApply(read -> {
+          for (Delivery it : read.deliveries()) {
+            String checkpoint = checkpoints.getOrDefault(it.receipt().messageId().sequence(), "");
+            taken.add(it.limitedBy(timeLimit()).withCheckpoint(checkpoint));
+          }
+          if (read.isWhole() && definition.partitions() == 1) {
+            taken.add(taken.removeLast().endingCall(outcome.equals("emptied"), answer.position()));
+          }
+          return offered;
+        });
   }
 
   private String namingMaster(String refusal, Partition partition) {

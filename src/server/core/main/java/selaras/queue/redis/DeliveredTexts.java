@@ -109,16 +109,15 @@ final class DeliveredTexts {
         .findFirst()
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> pages.read(slice, maxWait))
-        .handle(
-            (found, thrown) -> {
-              if (thrown == null) {
-                pages.noteDelivered(partition, slice);
-                places.forEach(at -> texts[at] = found.find(answer.sequence(at)).orElseThrow());
-              } else {
-                failure = Futures.causeOf(thrown);
-              }
-              return null;
-            });
+        .handle((found, thrown) -> {
+          if (thrown == null) {
+            pages.noteDelivered(partition, slice);
+            places.forEach(at -> texts[at] = found.find(answer.sequence(at)).orElseThrow());
+          } else {
+            failure = Futures.causeOf(thrown);
+          }
+          return null;
+        });
   }
 
   private CompletableFuture<Result> result() {

@@ -85,19 +85,17 @@ final class DirectCommit {
     }
     return canTakeReceipts()
         .thenCompose(can -> can ? planMessages() : completedFuture(false))
-        .thenCompose(
-            hasQueues -> {
-              planReceipts();
-              if (!hasQueues || partitions.size() > PARTITIONS_MAX) {
-                return completedFuture(Optional.empty());
-              }
-              return scripts.isCluster() ? inOnePartition() : inAllPartitions();
-            })
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof StaleVersionException
-                    ? restart(scripts)
-                    : CompletableFuture.failedFuture(failure));
+        .thenCompose(hasQueues -> {
+          planReceipts();
+          if (!hasQueues || partitions.size() > PARTITIONS_MAX) {
+            return completedFuture(Optional.empty());
+          }
+          return scripts.isCluster() ? inOnePartition() : inAllPartitions();
+        })
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof StaleVersionException
+                ? restart(scripts)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** Redis does not say which queue has changed, so the next attempt verifies each of them. */
@@ -144,20 +142,19 @@ final class DirectCommit {
         tooLarge.or(() -> queues.overMessageLimit(queue, id.owner()));
     return queues
         .steps(queue, command, RequestId.ofDirectCommit(id.scoped()), attempt > 1)
-        .thenApply(
-            steps -> {
-              for (ProduceCall.Step step : steps) {
-                long room = overLimit.isPresent() ? Long.MAX_VALUE : step.indexes().size();
-                var check = new Check(step.room(), room, () -> refusal(queue, overLimit, step));
-                add(
-                    step.partition(),
-                    check,
-                    step.store(),
-                    jobPlaces(commit, queue, step),
-                    changes.size());
-              }
-              return steps.isEmpty() ? Optional.of(queue) : Optional.empty();
-            });
+        .thenApply(steps -> {
+          for (ProduceCall.Step step : steps) {
+            long room = overLimit.isPresent() ? Long.MAX_VALUE : step.indexes().size();
+            var check = new Check(step.room(), room, () -> refusal(queue, overLimit, step));
+            add(
+                step.partition(),
+                check,
+                step.store(),
+                jobPlaces(commit, queue, step),
+                changes.size());
+          }
+          return steps.isEmpty() ? Optional.of(queue) : Optional.empty();
+        });
   }
 
   private static String jobPlaces(TransactionCommit commit, String queue, ProduceCall.Step step) {
@@ -180,21 +177,19 @@ final class DirectCommit {
   private void planReceipts() {
     boolean comeFirst = mayReplaceJob();
     HeldMessages.byPartition(receipts)
-        .forEach(
-            (partition, entries) -> {
-              List<Receipt> those = entries.stream().map(TransactedReceipt::receipt).toList();
-              Map<Receipt, String> results = new HashMap<>();
-              entries.forEach(it -> results.putIfAbsent(it.receipt(), it.result()));
-              var refusal = new TransactionOutcome.NotLatest(partition.queue());
-              var count =
-                  QueueScripts.COUNT_LATEST.call().data("receipts", SettleCalls.runs(those));
-              add(
-                  partition,
-                  new Check(count, those.size(), () -> completedFuture(refusal)),
-                  SettleCalls.ack(those, results::get),
-                  "",
-                  comeFirst ? 0 : changes.size());
-            });
+        .forEach((partition, entries) -> {
+          List<Receipt> those = entries.stream().map(TransactedReceipt::receipt).toList();
+          Map<Receipt, String> results = new HashMap<>();
+          entries.forEach(it -> results.putIfAbsent(it.receipt(), it.result()));
+          var refusal = new TransactionOutcome.NotLatest(partition.queue());
+          var count = QueueScripts.COUNT_LATEST.call().data("receipts", SettleCalls.runs(those));
+          add(
+              partition,
+              new Check(count, those.size(), () -> completedFuture(refusal)),
+              SettleCalls.ack(those, results::get),
+              "",
+              comeFirst ? 0 : changes.size());
+        });
   }
 
   /** A job whose lease has ended could lose its result to a message with its name. */
@@ -215,11 +210,10 @@ final class DirectCommit {
   private CompletableFuture<Optional<TransactionOutcome>> inAllPartitions() {
     return send(call(RedisTransactions.outcomeKey(id.scoped()))
             .key("ENTRIES", RedisTransactions.ALL))
-        .exceptionallyCompose(
-            failure ->
-                RedisScripts.isCrossSlot(failure)
-                    ? inOnePartition()
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            RedisScripts.isCrossSlot(failure)
+                ? inOnePartition()
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Optional<TransactionOutcome>> inOnePartition() {

@@ -81,10 +81,8 @@ public final class MessageCounter {
     queues.addAll(store.call(redis -> redis.hkeys(RedisQueueCatalog.DEFINITIONS)));
     Map<String, Long> messages = new HashMap<>();
     queues.forEach(queue -> messages.put(queue, 0L));
-    depths.forEach(
-        (partition, depth) ->
-            messages.computeIfPresent(
-                queueOf(partition), (queue, sum) -> sum + Long.parseLong(depth)));
+    depths.forEach((partition, depth) ->
+        messages.computeIfPresent(queueOf(partition), (queue, sum) -> sum + Long.parseLong(depth)));
     messageLimit.counted(messages.values().stream().mapToLong(Long::longValue).sum());
     forgetDeleted(depths, messages);
   }

@@ -111,16 +111,15 @@ final class PackedMessage {
       StringBuilder text = new StringBuilder(optionsText());
       terms.jobId().ifPresent(id -> text.append('#').append(escaped(id)).append(';'));
       text.append(TraceContext.toText(trace));
-      properties.forEach(
-          (name, it) ->
-              text.append('\n')
-                  .append(escaped(name))
-                  .append(';')
-                  .append(it.type().word())
-                  .append(';')
-                  .append(escaped(it.label()))
-                  .append(';')
-                  .append(escaped(it.text())));
+      properties.forEach((name, it) ->
+          text.append('\n')
+              .append(escaped(name))
+              .append(';')
+              .append(it.type().word())
+              .append(';')
+              .append(escaped(it.label()))
+              .append(';')
+              .append(escaped(it.text())));
       return text.toString();
     }
 

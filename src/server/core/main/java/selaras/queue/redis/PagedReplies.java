@@ -62,16 +62,14 @@ public record PagedReplies(PagedTexts texts) {
   private CompletableFuture<Object> byId(
       Partition partition, Supplier<CompletableFuture<Object>> call, Set<String> completed) {
     return call.get()
-        .exceptionallyCompose(
-            failure -> {
-              Matcher old =
-                  OLD_INDEX.matcher(String.valueOf(Futures.causeOf(failure).getMessage()));
-              return old.lookingAt() && completed.add(old.group(1))
-                  ? texts
-                      .completeIndex(partition, new PageName(old.group(1)))
-                      .thenCompose(done -> byId(partition, call, completed))
-                  : CompletableFuture.failedFuture(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          Matcher old = OLD_INDEX.matcher(String.valueOf(Futures.causeOf(failure).getMessage()));
+          return old.lookingAt() && completed.add(old.group(1))
+              ? texts
+                  .completeIndex(partition, new PageName(old.group(1)))
+                  .thenCompose(done -> byId(partition, call, completed))
+              : CompletableFuture.failedFuture(failure);
+        });
   }
 
   /**
@@ -115,10 +113,9 @@ public record PagedReplies(PagedTexts texts) {
             byPage.entrySet(),
             its ->
                 ArchivePage.read(texts, its.getKey())
-                    .thenAccept(
-                        page ->
-                            its.getValue()
-                                .forEach(i -> results[i] = duplicateIn(page, jobIds.apply(i)))))
+                    .thenAccept(page ->
+                        its.getValue()
+                            .forEach(i -> results[i] = duplicateIn(page, jobIds.apply(i)))))
         .handle((done, failure) -> results);
   }
 
@@ -135,13 +132,10 @@ public record PagedReplies(PagedTexts texts) {
     return call.with(
         "held_texts",
         held.stream()
-            .map(
-                it ->
-                    "%s:%d:%d"
-                        .formatted(
-                            it.page(),
-                            it.all().getFirst().sequence(),
-                            it.all().getLast().sequence()))
+            .map(it ->
+                "%s:%d:%d"
+                    .formatted(
+                        it.page(), it.all().getFirst().sequence(), it.all().getLast().sequence()))
             .collect(joining(" ")));
   }
 

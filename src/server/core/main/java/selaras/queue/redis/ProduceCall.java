@@ -107,12 +107,11 @@ final class ProduceCall {
             (partition, indexes) ->
                 partitions
                     .run(partition, roomCall(partition))
-                    .thenCompose(
-                        room ->
-                            indexes.size() > (Long) room
-                                ? noRoomFor(partition, indexes.size())
-                                    .thenAccept(full -> outcomes[indexes.getFirst()] = full)
-                                : CompletableFuture.completedFuture(null)))
+                    .thenCompose(room ->
+                        indexes.size() > (Long) room
+                            ? noRoomFor(partition, indexes.size())
+                                .thenAccept(full -> outcomes[indexes.getFirst()] = full)
+                            : CompletableFuture.completedFuture(null)))
         .thenApply(done -> Stream.of(outcomes).filter(Objects::nonNull).findFirst());
   }
 
@@ -160,17 +159,16 @@ final class ProduceCall {
     List<Step> steps = new ArrayList<>();
 
     byPartition(false)
-        .forEach(
-            (partition, indexes) -> {
-              ScriptCall store = call(partition, indexes, NO_LIMITS, indexes.size());
-              steps.add(
-                  new Step(
-                      partition,
-                      indexes,
-                      context.versioned(roomCall(partition)),
-                      () -> noRoomFor(partition, indexes.size()),
-                      store));
-            });
+        .forEach((partition, indexes) -> {
+          ScriptCall store = call(partition, indexes, NO_LIMITS, indexes.size());
+          steps.add(
+              new Step(
+                  partition,
+                  indexes,
+                  context.versioned(roomCall(partition)),
+                  () -> noRoomFor(partition, indexes.size()),
+                  store));
+        });
     return Stream.of(outcomes).allMatch(Objects::isNull) ? steps : List.of();
   }
 
@@ -219,18 +217,14 @@ final class ProduceCall {
   private CompletableFuture<Void> send(Partition partition, List<Integer> indexes, Limits limits) {
     boolean isWhole = hasOneAnswer(indexes);
     return run(partition, indexes, limits, isWhole)
-        .thenCompose(
-            answers ->
-                isWhole
-                        && answers.length
-                            < indexes.size() // an earlier attempt had an answer for each
-                    ? run(partition, indexes, limits, false)
-                    : CompletableFuture.completedFuture(answers))
-        .thenCompose(
-            answers -> {
-              read(partition, indexes, answers);
-              return explainRefusals(partition, indexes, limits);
-            });
+        .thenCompose(answers ->
+            isWhole && answers.length < indexes.size() // an earlier attempt had an answer for each
+                ? run(partition, indexes, limits, false)
+                : CompletableFuture.completedFuture(answers))
+        .thenCompose(answers -> {
+          read(partition, indexes, answers);
+          return explainRefusals(partition, indexes, limits);
+        });
   }
 
   /** Puts the limit that was reached into the refusals, unless the call has only asked. */
@@ -248,11 +242,10 @@ final class ProduceCall {
       return CompletableFuture.completedFuture(null);
     }
     return noRoomFor(partition, 1)
-        .thenAccept(
-            full ->
-                indexes.stream()
-                    .filter(i -> outcomes[i] instanceof ProduceOutcome.QueueFull)
-                    .forEach(i -> outcomes[i] = full));
+        .thenAccept(full ->
+            indexes.stream()
+                .filter(i -> outcomes[i] instanceof ProduceOutcome.QueueFull)
+                .forEach(i -> outcomes[i] = full));
   }
 
   private CompletableFuture<String[]> run(
@@ -273,13 +266,12 @@ final class ProduceCall {
                     VERB,
                     request,
                     remembered.andThen(guard).andThen(CompletableFuture::completedFuture)))
-        .thenCompose(
-            reply ->
-                partitions
-                    .paged()
-                    .resolveDuplicates(
-                        ((String) reply).split(","),
-                        i -> message(indexes.get(i)).terms().jobId().orElse("")));
+        .thenCompose(reply ->
+            partitions
+                .paged()
+                .resolveDuplicates(
+                    ((String) reply).split(","),
+                    i -> message(indexes.get(i)).terms().jobId().orElse("")));
   }
 
   /**
@@ -377,12 +369,11 @@ final class ProduceCall {
   private List<String> answerKeys(
       Partition partition, List<Integer> indexes, IntFunction<String> ofRequest) {
     return indexes.stream()
-        .map(
-            i ->
-                message(i)
-                    .origin()
-                    .map(from -> PartitionKeys.answer(partition, VERB, RequestId.ofMove(from)))
-                    .orElseGet(() -> ofRequest.apply(i)))
+        .map(i ->
+            message(i)
+                .origin()
+                .map(from -> PartitionKeys.answer(partition, VERB, RequestId.ofMove(from)))
+                .orElseGet(() -> ofRequest.apply(i)))
         .toList();
   }
 

@@ -59,9 +59,8 @@ record ReadyMessages(PartitionScripts scripts, Partition partition, QueueDefinit
     return scripts
         .run(partition, QueueScripts.LIST_WAITING.call().with("groups", groups))
         .thenApply(reply -> (List<?>) reply)
-        .thenCompose(
-            groupLists ->
-                withPages(groupLists, () -> groupLists.stream().map(this::messages).toList()));
+        .thenCompose(groupLists ->
+            withPages(groupLists, () -> groupLists.stream().map(this::messages).toList()));
   }
 
   private ScriptCall call(LuaScript script, Optional<Round.PageRequest> page) {

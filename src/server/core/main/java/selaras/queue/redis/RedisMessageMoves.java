@@ -270,18 +270,17 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
     moved.stream()
         .filter(it -> it.properties().containsKey(JOIN_ID))
         .collect(Collectors.groupingBy(it -> it.origin().orElseThrow().partition()))
-        .forEach(
-            (from, steps) ->
-                partitions.runAndWait(
-                    from,
-                    QueueScripts.NOTE_MOVED
-                        .call()
-                        .data(
-                            "ids",
-                            steps,
-                            it -> PackedMessage.storedName(it.properties().get(JOIN_ID).text()))
-                        .data("seqs", steps, RedisMessageMoves::formerSequence)
-                        .data("copies", steps, copyOf)));
+        .forEach((from, steps) ->
+            partitions.runAndWait(
+                from,
+                QueueScripts.NOTE_MOVED
+                    .call()
+                    .data(
+                        "ids",
+                        steps,
+                        it -> PackedMessage.storedName(it.properties().get(JOIN_ID).text()))
+                    .data("seqs", steps, RedisMessageMoves::formerSequence)
+                    .data("copies", steps, copyOf)));
   }
 
   private static String formerSequence(NewMessage moved) {
@@ -465,12 +464,11 @@ public final class RedisMessageMoves implements MoveTasks, MessageMover {
                 Collectors.mapping(PackedMessage::storedName, Collectors.toList())))
         .forEach((home, ids) -> heads.putAll(partitions.jobHeads(home, ids)));
     return messages.stream()
-        .map(
-            it ->
-                it.terms()
-                    .jobId()
-                    .map(id -> it.rerunning(id, heads.get(PackedMessage.storedName(id)).text()))
-                    .orElse(it))
+        .map(it ->
+            it.terms()
+                .jobId()
+                .map(id -> it.rerunning(id, heads.get(PackedMessage.storedName(id)).text()))
+                .orElse(it))
         .toList();
   }
 

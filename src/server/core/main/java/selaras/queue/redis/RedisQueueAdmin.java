@@ -95,10 +95,9 @@ public final class RedisQueueAdmin implements QueueAdmin {
       String queue, int max, Optional<Selector> selector, PeekedPage.Cursor from) {
     return catalog
         .latest(queue)
-        .map(
-            it ->
-                new PeekCall(partitions, queue, it, selector, max, limits.batchBytes())
-                    .run(from, PeekedPage.SEARCH_TIME))
+        .map(it ->
+            new PeekCall(partitions, queue, it, selector, max, limits.batchBytes())
+                .run(from, PeekedPage.SEARCH_TIME))
         .orElse(new PeekedPage(List.of(), Optional.empty()));
   }
 
@@ -143,13 +142,11 @@ public final class RedisQueueAdmin implements QueueAdmin {
     return catalog
         .latest(queue)
         .filter(any -> only.isPresent() == messageId.isPresent())
-        .map(
-            it ->
-                new RedriveCall(
-                    partitions, queue, it, RequestId.of(requestId, limits), limits, catalog))
-        .map(
-            call ->
-                only.map(id -> call.some(List.of(id), "")).orElseGet(() -> call.all(untilMillis)))
+        .map(it ->
+            new RedriveCall(
+                partitions, queue, it, RequestId.of(requestId, limits), limits, catalog))
+        .map(call ->
+            only.map(id -> call.some(List.of(id), "")).orElseGet(() -> call.all(untilMillis)))
         .orElse(List.of());
   }
 

@@ -229,12 +229,11 @@ public final class RedisQueueCatalog implements QueueCatalog {
         ? CompletableFuture.completedFuture(queues)
         : store
             .begin(redis -> redis.hmget(DEFINITIONS, queues.toArray(String[]::new)))
-            .thenApply(
-                entries ->
-                    IntStream.range(0, queues.size())
-                        .filter(i -> entries.get(i) != null)
-                        .mapToObj(queues::get)
-                        .toList());
+            .thenApply(entries ->
+                IntStream.range(0, queues.size())
+                    .filter(i -> entries.get(i) != null)
+                    .mapToObj(queues::get)
+                    .toList());
   }
 
   /** Returns the creator of each queue that has one. Blocks. */
@@ -289,11 +288,10 @@ public final class RedisQueueCatalog implements QueueCatalog {
   /** Returns the definition of a queue, which is put back if it was removed as unused just now. */
   Optional<QueueDefinition> revived(String queue) {
     return definition(queue)
-        .or(
-            () ->
-                !TemporaryName.QUEUE.matches(queue) && retire(queue, true)
-                    ? definition(queue)
-                    : Optional.empty());
+        .or(() ->
+            !TemporaryName.QUEUE.matches(queue) && retire(queue, true)
+                ? definition(queue)
+                : Optional.empty());
   }
 
   TemporaryCatalog temporaries() {
@@ -346,13 +344,12 @@ public final class RedisQueueCatalog implements QueueCatalog {
             creator,
             defining(creator, queue, CatalogEntry.placement(limits.defaults())),
             CHANGE_ATTEMPTS)
-        .thenApply(
-            reply -> {
-              if (reply.size() > 1) {
-                cache.put(start, (String) reply.get(1));
-              }
-              return outcome(creator, reply);
-            });
+        .thenApply(reply -> {
+          if (reply.size() > 1) {
+            cache.put(start, (String) reply.get(1));
+          }
+          return outcome(creator, reply);
+        });
   }
 
   private ScriptCall defining(Owner creator, String queue, String definition) {

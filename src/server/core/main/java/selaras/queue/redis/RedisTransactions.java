@@ -104,25 +104,23 @@ public final class RedisTransactions implements Transactions {
         preparing(messages, receipts, caller, share).with("is_too_large", tooLarge.isPresent());
     return run(id, Capacities.within(capacity, id.owner(), call))
         .thenApply(reply -> (List<?>) reply)
-        .thenCompose(
-            reply ->
-                switch ((String) reply.get(0)) {
-                  case "prepared" ->
-                      hold(
-                          id,
-                          messages,
-                          TransactionText.receipts((String) reply.get(2)),
-                          Long.parseLong((String) reply.get(1)),
-                          caller);
-                  case "ended" -> CompletableFuture.completedFuture(new TransactionOutcome.Ended());
-                  case "too large" -> refused(messages, tooLarge.orElseThrow());
-                  case "share is filled" -> refused(messages, filledByTransactions(share));
-                  default ->
-                      CompletableFuture.completedFuture(
-                          new TransactionOutcome.OverLimit(
-                              Capacities.limitIn(reply.get(0), capacity, id.owner())
-                                  .orElseThrow()));
-                });
+        .thenCompose(reply ->
+            switch ((String) reply.get(0)) {
+              case "prepared" ->
+                  hold(
+                      id,
+                      messages,
+                      TransactionText.receipts((String) reply.get(2)),
+                      Long.parseLong((String) reply.get(1)),
+                      caller);
+              case "ended" -> CompletableFuture.completedFuture(new TransactionOutcome.Ended());
+              case "too large" -> refused(messages, tooLarge.orElseThrow());
+              case "share is filled" -> refused(messages, filledByTransactions(share));
+              default ->
+                  CompletableFuture.completedFuture(
+                      new TransactionOutcome.OverLimit(
+                          Capacities.limitIn(reply.get(0), capacity, id.owner()).orElseThrow()));
+            });
   }
 
   private static CompletableFuture<TransactionOutcome> refused(
@@ -182,18 +180,16 @@ public final class RedisTransactions implements Transactions {
     return queues
         .held()
         .hold(id, receipts, since)
-        .thenCompose(
-            notLatest ->
-                notLatest.isPresent()
-                    ? CompletableFuture.completedFuture(
-                        notLatest.map(TransactionOutcome.NotLatest::new))
-                    : new TransactionCommit(id, messages).findFullQueue(queues))
-        .thenCompose(
-            refusal ->
-                refusal.isPresent()
-                    ? rollBackIf(!(refusal.get() instanceof Refused), id, caller, refusal.get())
-                    : CompletableFuture.completedFuture(
-                        new TransactionOutcome.Prepared(receipts.size())));
+        .thenCompose(notLatest ->
+            notLatest.isPresent()
+                ? CompletableFuture.completedFuture(
+                    notLatest.map(TransactionOutcome.NotLatest::new))
+                : new TransactionCommit(id, messages).findFullQueue(queues))
+        .thenCompose(refusal ->
+            refusal.isPresent()
+                ? rollBackIf(!(refusal.get() instanceof Refused), id, caller, refusal.get())
+                : CompletableFuture.completedFuture(
+                    new TransactionOutcome.Prepared(receipts.size())));
   }
 
   @Override
@@ -201,11 +197,10 @@ public final class RedisTransactions implements Transactions {
       TransactionId id, List<TransactedMessage> messages, List<TransactedReceipt> receipts) {
     return new DirectCommit(id, messages, receipts, queues, rememberFor)
         .run(scripts)
-        .thenCompose(
-            outcome ->
-                outcome
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> commitInSteps(id, messages, receipts)));
+        .thenCompose(outcome ->
+            outcome
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> commitInSteps(id, messages, receipts)));
   }
 
   /**
@@ -230,24 +225,20 @@ public final class RedisTransactions implements Transactions {
       return finish(id);
     }
     return rollBack(id)
-        .thenCompose(
-            isRolledBack ->
-                isRolledBack ? CompletableFuture.completedFuture(prepared) : finish(id));
+        .thenCompose(isRolledBack ->
+            isRolledBack ? CompletableFuture.completedFuture(prepared) : finish(id));
   }
 
   /** A refusal is no outcome here: the commit has begun, and the nodes are going to finish it. */
   private CompletableFuture<TransactionOutcome> finish(TransactionId id) {
     return commit(id, Coordinator.LOCAL)
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof Refused it) {
-                throw new StoreUnavailableException(
-                    "the commit has begun, but " + it.queue() + " refuses messages now",
-                    true,
-                    null);
-              }
-              return outcome;
-            });
+        .thenApply(outcome -> {
+          if (outcome instanceof Refused it) {
+            throw new StoreUnavailableException(
+                "the commit has begun, but " + it.queue() + " refuses messages now", true, null);
+          }
+          return outcome;
+        });
   }
 
   @Override
@@ -269,21 +260,20 @@ public final class RedisTransactions implements Transactions {
       TransactionId id, boolean isHidden, Coordinator caller) {
     var call = QueueScripts.BEGIN_COMMIT.call().with("stay_hidden", isHidden);
     return run(id, call.with("coordinator", caller.name()))
-        .thenCompose(
-            reply -> {
-              List<?> begun = (List<?>) reply;
-              if (begun.size() > 1 && begun.get(1) instanceof Long count) {
-                return endWithoutMessages(
-                    id, (String) begun.get(0), count.intValue(), (String) begun.get(2), caller);
-              }
-              return begun.size() == 1
-                  ? CompletableFuture.completedFuture(ended((String) begun.get(0)))
-                  : continueCommit(
-                      id,
-                      begun.get(0).equals("shown"),
-                      TransactionText.messages((String) begun.get(1)),
-                      (String) begun.get(2));
-            });
+        .thenCompose(reply -> {
+          List<?> begun = (List<?>) reply;
+          if (begun.size() > 1 && begun.get(1) instanceof Long count) {
+            return endWithoutMessages(
+                id, (String) begun.get(0), count.intValue(), (String) begun.get(2), caller);
+          }
+          return begun.size() == 1
+              ? CompletableFuture.completedFuture(ended((String) begun.get(0)))
+              : continueCommit(
+                  id,
+                  begun.get(0).equals("shown"),
+                  TransactionText.messages((String) begun.get(1)),
+                  (String) begun.get(2));
+        });
   }
 
   /** Ends a transaction whose messages Redis has lost: by a rollback, unless it is too late. */
@@ -334,13 +324,12 @@ public final class RedisTransactions implements Transactions {
     var commit = new TransactionCommit(id, messages);
     return commit
         .produceInto(queues)
-        .thenCompose(
-            refusal ->
-                refusal.isPresent()
-                    ? CompletableFuture.completedFuture(refusal.get())
-                    : run(id, QueueScripts.SHOWN.call().with("duplicates", commit.duplicates()))
-                        .thenCompose(done -> commit.forget(scripts, rememberFor))
-                        .thenCompose(done -> end(id, messages.size(), commit.duplicates())));
+        .thenCompose(refusal ->
+            refusal.isPresent()
+                ? CompletableFuture.completedFuture(refusal.get())
+                : run(id, QueueScripts.SHOWN.call().with("duplicates", commit.duplicates()))
+                    .thenCompose(done -> commit.forget(scripts, rememberFor))
+                    .thenCompose(done -> end(id, messages.size(), commit.duplicates())));
   }
 
   private CompletableFuture<TransactionOutcome> end(
@@ -364,15 +353,14 @@ public final class RedisTransactions implements Transactions {
   private CompletableFuture<String> end(TransactionId id, String outcome, Coordinator caller) {
     var call = QueueScripts.END.call().with("wanted", outcome).with("outcome_ms", rememberFor);
     return run(id, call.with("coordinator", caller.name()))
-        .thenCompose(
-            reply -> {
-              String how = (String) ((List<?>) reply).get(0);
-              var receipts = TransactionText.receipts((String) ((List<?>) reply).get(1));
-              return receipts.isEmpty()
-                  ? CompletableFuture.completedFuture(how)
-                  // the outcome is final even if this fails; TransactionKeeper tries again
-                  : settle(id, how, receipts).handle((done, failure) -> how);
-            });
+        .thenCompose(reply -> {
+          String how = (String) ((List<?>) reply).get(0);
+          var receipts = TransactionText.receipts((String) ((List<?>) reply).get(1));
+          return receipts.isEmpty()
+              ? CompletableFuture.completedFuture(how)
+              // the outcome is final even if this fails; TransactionKeeper tries again
+              : settle(id, how, receipts).handle((done, failure) -> how);
+        });
   }
 
   private CompletableFuture<Object> settle(

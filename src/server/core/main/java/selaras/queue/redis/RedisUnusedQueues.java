@@ -80,11 +80,10 @@ public final class RedisUnusedQueues implements ImplicitNames {
     return partitions
         .run(new Partition(queue, 0), call)
         .thenApply(Long.class::cast)
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof QueueBusyException
-                    ? CompletableFuture.completedFuture(-1L)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof QueueBusyException
+                ? CompletableFuture.completedFuture(-1L)
+                : CompletableFuture.failedFuture(failure));
   }
 
   @Override

@@ -269,14 +269,13 @@ public final class RedisUsages implements Usages {
                 new Limit(Limit.Kind.MEMORY_SHARE, bytes.share().bytes(), isPerPartition)
                     .on(master))
             .filter(limit -> limit.value() > 0)
-            .map(
-                limit ->
-                    bytes.share().hasPages()
-                            || it.largestUse() == Limit.Use.JOBS
-                            || it.largestUse() == Limit.Use.KEYS
-                            || it.largestUse() == Limit.Use.ANSWERS
-                        ? limit.filledBy(it.largestUse())
-                        : limit);
+            .map(limit ->
+                bytes.share().hasPages()
+                        || it.largestUse() == Limit.Use.JOBS
+                        || it.largestUse() == Limit.Use.KEYS
+                        || it.largestUse() == Limit.Use.ANSWERS
+                    ? limit.filledBy(it.largestUse())
+                    : limit);
     return new Limits(
         definition.partitions(),
         new Limit(Limit.Kind.MESSAGES, depthMax, isPerPartition),

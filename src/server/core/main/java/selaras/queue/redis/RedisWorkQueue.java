@@ -209,11 +209,10 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
         .cached(queue)
         .map(it -> call(context(queue, it, VersionCheck.NONE), command, request).runIfUsed())
         .orElseGet(() -> completedFuture(List.of()))
-        .thenCompose(
-            all ->
-                all.stream().anyMatch(ProduceOutcome.Produced.class::isInstance)
-                    ? completedFuture(all)
-                    : store(queue, command, request));
+        .thenCompose(all ->
+            all.stream().anyMatch(ProduceOutcome.Produced.class::isInstance)
+                ? completedFuture(all)
+                : store(queue, command, request));
   }
 
   /** Checks the fence before the queue is created, so that a refused message does not create it. */
@@ -221,16 +220,14 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
       String queue, Produce command, RequestId request) {
     return catalog
         .lookUp(queue)
-        .thenCompose(
-            known ->
-                known.isPresent()
-                    ? completedFuture(List.<ProduceOutcome>of())
-                    : ask(queue, command, request))
-        .thenCompose(
-            asked ->
-                asked.isEmpty() || asked.stream().anyMatch(QueueFull.class::isInstance)
-                    ? store(queue, command, request)
-                    : completedFuture(asked));
+        .thenCompose(known ->
+            known.isPresent()
+                ? completedFuture(List.<ProduceOutcome>of())
+                : ask(queue, command, request))
+        .thenCompose(asked ->
+            asked.isEmpty() || asked.stream().anyMatch(QueueFull.class::isInstance)
+                ? store(queue, command, request)
+                : completedFuture(asked));
   }
 
   /**
@@ -344,23 +341,21 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
     boolean isTemporary = TemporaryName.QUEUE.matches(queue);
     if (isTemporary || !command.createsQueue()) {
       return (isTemporary ? catalog.read(queue) : catalog.lookUp(queue, accepts))
-          .thenCompose(
-              known ->
-                  known
-                      .filter(it -> command.basis().map(it::equals).orElse(true))
-                      .map(call)
-                      .orElseGet(() -> completedFuture(refused.apply(new NoSuchQueue()))));
+          .thenCompose(known ->
+              known
+                  .filter(it -> command.basis().map(it::equals).orElse(true))
+                  .map(call)
+                  .orElseGet(() -> completedFuture(refused.apply(new NoSuchQueue()))));
     }
     return catalog
         .register(command.owner(), queue, accepts)
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case DefineOutcome.Defined it -> call.apply(it.definition());
-                  case DefineOutcome.DifferentPartitioning it -> call.apply(it.existing());
-                  case DefineOutcome.OverLimit it ->
-                      completedFuture(refused.apply(new ProduceOutcome.OverLimit(it.limit())));
-                });
+        .thenCompose(outcome ->
+            switch (outcome) {
+              case DefineOutcome.Defined it -> call.apply(it.definition());
+              case DefineOutcome.DifferentPartitioning it -> call.apply(it.existing());
+              case DefineOutcome.OverLimit it ->
+                  completedFuture(refused.apply(new ProduceOutcome.OverLimit(it.limit())));
+            });
   }
 
   private ProduceCall call(PartitionContext context, Produce command, RequestId request) {
@@ -417,13 +412,12 @@ public final class RedisWorkQueue implements WorkQueue, QueueMaintenance, Consum
    */
   private CompletableFuture<List<LeaseOutcome>> doneIfEnded(
       String queue, CompletableFuture<List<LeaseOutcome>> settled) {
-    return settled.thenCompose(
-        all ->
-            all.contains(LeaseOutcome.NOT_LATEST)
-                ? hasEnded(queue)
-                    .thenApply(
-                        ended -> ended ? Collections.nCopies(all.size(), LeaseOutcome.DONE) : all)
-                : settled);
+    return settled.thenCompose(all ->
+        all.contains(LeaseOutcome.NOT_LATEST)
+            ? hasEnded(queue)
+                .thenApply(
+                    ended -> ended ? Collections.nCopies(all.size(), LeaseOutcome.DONE) : all)
+            : settled);
   }
 
   @Override

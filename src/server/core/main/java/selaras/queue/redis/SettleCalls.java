@@ -63,18 +63,17 @@ final class SettleCalls {
     LeaseOutcome[] outcomes = notLatest(receipts.size());
     List<CompletableFuture<Boolean>> parts = new ArrayList<>();
     byPartition(queue, receipts)
-        .forEach(
-            (partition, those) -> {
-              LeaseCommand command = commands.get(placeOfAnyJob(those));
-              parts.add(
-                  catalog.withQueue(
-                      queue,
-                      it -> partition.index() < it.partitions(),
-                      it ->
-                          it.exists()
-                              ? settle(it, partition, command, requestId, those, outcomes)
-                              : CompletableFuture.completedFuture(false)));
-            });
+        .forEach((partition, those) -> {
+          LeaseCommand command = commands.get(placeOfAnyJob(those));
+          parts.add(
+              catalog.withQueue(
+                  queue,
+                  it -> partition.index() < it.partitions(),
+                  it ->
+                      it.exists()
+                          ? settle(it, partition, command, requestId, those, outcomes)
+                          : CompletableFuture.completedFuture(false)));
+        });
     return Futures.all(parts).thenApply(done -> List.of(outcomes));
   }
 
@@ -105,15 +104,12 @@ final class SettleCalls {
                 && makesDeadLetter(command, receipts.get(place), definition);
     return runOnce(context.scripts(), partition, verb(command), request, call)
         .thenAccept(reply -> read((String) reply, receipts.keySet(), outcomes))
-        .thenCompose(
-            done ->
-                receipts.keySet().stream().anyMatch(isDead)
-                    ? deadLetters.move(partition, definition).thenApply(moved -> true)
-                    : CompletableFuture.completedFuture(false))
-        .thenCompose(
-            hasLetters ->
-                paceFailures(partition, command, receipts, outcomes)
-                    .thenApply(paced -> hasLetters));
+        .thenCompose(done ->
+            receipts.keySet().stream().anyMatch(isDead)
+                ? deadLetters.move(partition, definition).thenApply(moved -> true)
+                : CompletableFuture.completedFuture(false))
+        .thenCompose(hasLetters ->
+            paceFailures(partition, command, receipts, outcomes).thenApply(paced -> hasLetters));
   }
 
   /** The record of each failed job gets its own copy of the error. */
@@ -151,13 +147,12 @@ final class SettleCalls {
     for (int i = 0; i < receipts.size(); i++) {
       int place = i;
       Receipt.parse(receipts.get(i))
-          .ifPresent(
-              receipt ->
-                  parts
-                      .computeIfAbsent(
-                          new Partition(queue, receipt.messageId().partition()),
-                          any -> new LinkedHashMap<>())
-                      .put(place, receipt));
+          .ifPresent(receipt ->
+              parts
+                  .computeIfAbsent(
+                      new Partition(queue, receipt.messageId().partition()),
+                      any -> new LinkedHashMap<>())
+                  .put(place, receipt));
     }
     return parts;
   }

@@ -46,17 +46,16 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
           .ifPresentOrElse(
               it -> partitions.addAll(it.partitionsOf(queue)), () -> unknown.add(queue));
     }
-    return CallBatch.inOneRoundTrip(
-        () ->
-            probe(partitions, SweepCalls::findOccupied)
-                .thenCombine(
-                    catalog.existingAmong(unknown),
-                    (occupied, created) -> {
-                      Set<String> empty = new HashSet<>(queues);
-                      occupied.forEach(it -> empty.remove(it.queue()));
-                      created.forEach(empty::remove);
-                      return empty;
-                    }));
+    return CallBatch.inOneRoundTrip(() ->
+        probe(partitions, SweepCalls::findOccupied)
+            .thenCombine(
+                catalog.existingAmong(unknown),
+                (occupied, created) -> {
+                  Set<String> empty = new HashSet<>(queues);
+                  occupied.forEach(it -> empty.remove(it.queue()));
+                  created.forEach(empty::remove);
+                  return empty;
+                }));
   }
 
   private static ScriptCall findOccupied(List<Partition> group) {
@@ -140,10 +139,9 @@ record SweepCalls(RedisQueueCatalog catalog, Consumer<Partition> noticeListener)
   }
 
   private CompletableFuture<Object> begin(Partition partition) {
-    return Futures.begun(
-        () ->
-            catalog.withQueue(
-                partition.queue(), it -> it.begin(partition, it.forSweep(partition, SKIM))));
+    return Futures.begun(() ->
+        catalog.withQueue(
+            partition.queue(), it -> it.begin(partition, it.forSweep(partition, SKIM))));
   }
 
   /** Acts on a reply, and returns the work that it counts. */

@@ -172,22 +172,21 @@ public final class TopicQueues {
 
       List<CompletableFuture<Integer>> firstMissing = new ArrayList<>();
       places(queue, definition, copies)
-          .forEach(
-              (partition, its) -> {
-                ByteLimits bytes = overflow == 0 ? context.byteLimits(partition) : ByteLimits.NONE;
-                List<TopicCopy> those = its.stream().map(copies::get).toList();
-                BiFunction<LuaScript, Integer, ScriptCall> call =
-                    (script, depth) ->
-                        context.versioned(
-                            context.forMessages(
-                                call(script, partition, source, those, definition), depth, bytes));
-                // in a full Redis the queue itself is not full, and drops nothing
-                firstMissing.add(
-                    add(
-                            call.apply(COPY, depthMax).with("drops_oldest", dropsOldest),
-                            () -> call.apply(COPY_WHEN_FULL, Math.min(depthMax, DEPTH_WHEN_FULL)))
-                        .thenApply(got -> got < its.size() ? its.get(got) : copies.size()));
-              });
+          .forEach((partition, its) -> {
+            ByteLimits bytes = overflow == 0 ? context.byteLimits(partition) : ByteLimits.NONE;
+            List<TopicCopy> those = its.stream().map(copies::get).toList();
+            BiFunction<LuaScript, Integer, ScriptCall> call =
+                (script, depth) ->
+                    context.versioned(
+                        context.forMessages(
+                            call(script, partition, source, those, definition), depth, bytes));
+            // in a full Redis the queue itself is not full, and drops nothing
+            firstMissing.add(
+                add(
+                        call.apply(COPY, depthMax).with("drops_oldest", dropsOldest),
+                        () -> call.apply(COPY_WHEN_FULL, Math.min(depthMax, DEPTH_WHEN_FULL)))
+                    .thenApply(got -> got < its.size() ? its.get(got) : copies.size()));
+          });
       return Futures.all(firstMissing)
           .thenApply(all -> OptionalInt.of(all.stream().reduce(copies.size(), Math::min)));
     }
@@ -197,12 +196,11 @@ public final class TopicQueues {
      */
     private CompletableFuture<Integer> add(ScriptCall call, Supplier<ScriptCall> whenFull) {
       return replyTo(call)
-          .exceptionallyCompose(
-              failure ->
-                  Futures.causeOf(failure) instanceof StoreUnavailableException e
-                          && !e.mayHaveHappened()
-                      ? scripts.run(whenFull.get())
-                      : CompletableFuture.failedFuture(failure))
+          .exceptionallyCompose(failure ->
+              Futures.causeOf(failure) instanceof StoreUnavailableException e
+                      && !e.mayHaveHappened()
+                  ? scripts.run(whenFull.get())
+                  : CompletableFuture.failedFuture(failure))
           .thenApply(got -> ((Long) got).intValue());
     }
 

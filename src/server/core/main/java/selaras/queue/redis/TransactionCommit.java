@@ -64,12 +64,10 @@ final class TransactionCommit {
 
   /** Returns the refusal of the first queue that has no room for its messages, or empty. */
   CompletableFuture<Optional<TransactionOutcome>> findFullQueue(RedisWorkQueue queues) {
-    return inTurn(
-        (queue, command) ->
-            queues
-                .refusal(queue, command, request)
-                .thenApply(
-                    refusal -> refusal.map(why -> new TransactionOutcome.Refused(queue, why))));
+    return inTurn((queue, command) ->
+        queues
+            .refusal(queue, command, request)
+            .thenApply(refusal -> refusal.map(why -> new TransactionOutcome.Refused(queue, why))));
   }
 
   /**
@@ -77,11 +75,10 @@ final class TransactionCommit {
    * empty if there is none.
    */
   CompletableFuture<Optional<TransactionOutcome>> produceInto(RedisWorkQueue queues) {
-    return inTurn(
-        (queue, command) ->
-            queues
-                .producePromised(queue, command, request)
-                .thenApply(outcomes -> read(queue, outcomes)));
+    return inTurn((queue, command) ->
+        queues
+            .producePromised(queue, command, request)
+            .thenApply(outcomes -> read(queue, outcomes)));
   }
 
   /** Makes the call for one queue after the other, until one of them has a result. */
@@ -93,11 +90,10 @@ final class TransactionCommit {
           its.getValue().stream().map(it -> messages.get(it).message()).toList();
       var command = new Produce(those, Optional.empty(), Optional.empty(), id.owner());
       all =
-          all.thenCompose(
-              found ->
-                  found.isPresent()
-                      ? CompletableFuture.completedFuture(found)
-                      : call.apply(its.getKey(), command));
+          all.thenCompose(found ->
+              found.isPresent()
+                  ? CompletableFuture.completedFuture(found)
+                  : call.apply(its.getKey(), command));
     }
     return all;
   }

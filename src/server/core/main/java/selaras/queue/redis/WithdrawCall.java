@@ -57,11 +57,10 @@ final class WithdrawCall {
     while (page.state() == Future.State.SUCCESS && !page.resultNow().equals(FIRST_PAGE)) {
       page = searchPage(partition, page.resultNow());
     }
-    return page.thenCompose(
-        next ->
-            next.equals(FIRST_PAGE)
-                ? CompletableFuture.completedFuture(null)
-                : search(partition, next));
+    return page.thenCompose(next ->
+        next.equals(FIRST_PAGE)
+            ? CompletableFuture.completedFuture(null)
+            : search(partition, next));
   }
 
   /** Searches one page, and returns the cursor of the next one. */
@@ -70,11 +69,10 @@ final class WithdrawCall {
         command.except().stream().filter(id -> id.partition() == partition.index()).toList();
     return partitions
         .run(partition, call.data("cursor", cursor).data("staying", staying, MessageId::sequence))
-        .thenApply(
-            reply -> {
-              List<?> parts = (List<?>) reply;
-              returned += ((Long) parts.get(1)).intValue();
-              return (String) parts.get(0);
-            });
+        .thenApply(reply -> {
+          List<?> parts = (List<?>) reply;
+          returned += ((Long) parts.get(1)).intValue();
+          return (String) parts.get(0);
+        });
   }
 }

@@ -151,15 +151,14 @@ public final class Searches {
       List<String> names = candidates.stream().map(Candidate::name).toList();
       return call.offer()
           .apply(new Offer(epoch, names, partition.hasWaiting()))
-          .thenCompose(
-              offered -> {
-                partition.forget(search, candidates.subList(0, offered.gone()));
-                hasTaken = offered.isDone() && offered.gone() > 0;
-                if (offered.isDone() || call.rounds().decrementAndGet() < 0) {
-                  return completedFuture(offered.isDone() && !isIncomplete);
-                }
-                return round(offered.gone() == 0); // the offer may have made others ready or wait
-              });
+          .thenCompose(offered -> {
+            partition.forget(search, candidates.subList(0, offered.gone()));
+            hasTaken = offered.isDone() && offered.gone() > 0;
+            if (offered.isDone() || call.rounds().decrementAndGet() < 0) {
+              return completedFuture(offered.isDone() && !isIncomplete);
+            }
+            return round(offered.gone() == 0); // the offer may have made others ready or wait
+          });
     }
   }
 }

@@ -33,11 +33,10 @@ public final class OpenSubscriptions implements AutoCloseable {
     name.ifPresent(it -> named.put(it, opened));
     opened
         .ended()
-        .thenRun(
-            () -> {
-              all.remove(opened);
-              name.ifPresent(it -> named.remove(it, opened));
-            });
+        .thenRun(() -> {
+          all.remove(opened);
+          name.ifPresent(it -> named.remove(it, opened));
+        });
     if (isClosed) {
       opened.close();
     }

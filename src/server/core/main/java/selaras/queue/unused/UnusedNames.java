@@ -71,12 +71,11 @@ public final class UnusedNames {
   /** Removes those that have been unused for the set time. */
   public void sweep() {
     unused(Optional.empty())
-        .forEach(
-            (name, time) -> {
-              if (time.compareTo(keep) >= 0) {
-                remove(name);
-              }
-            });
+        .forEach((name, time) -> {
+          if (time.compareTo(keep) >= 0) {
+            remove(name);
+          }
+        });
   }
 
   private Map<String, Duration> unused(Optional<String> principal) {

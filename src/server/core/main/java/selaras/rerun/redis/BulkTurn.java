@@ -159,11 +159,10 @@ final class BulkTurn {
                 .flatMap(JoinProgress::jobId)
                 .flatMap(id -> runs.read(new JobName(request.queue(), id)))
             : members.lastStepOf(join);
-    return step.filter(
-            it ->
-                filter.matches(it)
-                    && (it.wasWithheld() || it.state() == JobState.FAILED)
-                    && !members.isCancelled(it))
+    return step.filter(it ->
+            filter.matches(it)
+                && (it.wasWithheld() || it.state() == JobState.FAILED)
+                && !members.isCancelled(it))
         .isPresent();
   }
 

@@ -73,12 +73,11 @@ record JoinMembers(JobRuns runs) {
     }
     return named
         .filter(isMember)
-        .flatMap(
-            it ->
-                it.links().hasNext()
-                    ? runs.read(new JobName(name.queue(), it.links().latest()))
-                        .filter(latest -> !latest.links().previous().isEmpty())
-                    : named);
+        .flatMap(it ->
+            it.links().hasNext()
+                ? runs.read(new JobName(name.queue(), it.links().latest()))
+                    .filter(latest -> !latest.links().previous().isEmpty())
+                : named);
   }
 
   /** A job that succeeds at once does not keep the names of its joins. */
@@ -100,11 +99,10 @@ record JoinMembers(JobRuns runs) {
     return rerun
         .links()
         .first()
-        .filter(
-            first ->
-                first.created() < join.times().created()
-                    || (first.id().equals(part.id())
-                        && names(runs.headOf(rerun).notes().origin(), join)))
+        .filter(first ->
+            first.created() < join.times().created()
+                || (first.id().equals(part.id())
+                    && names(runs.headOf(rerun).notes().origin(), join)))
         .isPresent();
   }
 
@@ -117,12 +115,11 @@ record JoinMembers(JobRuns runs) {
   Optional<Job> lastStepOf(Job join) {
     return join.join()
         .flatMap(JoinProgress::jobId)
-        .flatMap(
-            id ->
-                latestRun(
-                    new JobName(join.name().queue(), id),
-                    step -> step.times().created() == join.times().created(),
-                    rerun -> join.hasMessage(rerun.run().messageId())));
+        .flatMap(id ->
+            latestRun(
+                new JobName(join.name().queue(), id),
+                step -> step.times().created() == join.times().created(),
+                rerun -> join.hasMessage(rerun.run().messageId())));
   }
 
   /** Returns the dead letter of a join's last step without the help of that step's record. */

@@ -180,9 +180,8 @@ public final class RedisReruns implements Reruns, PartReruns {
     }
     // the second attempt finds a letter that has just moved to the dead-letter queue
     return found
-        .flatMap(
-            it ->
-                send(it, request).or(() -> withLetter(job).flatMap(moved -> send(moved, request))))
+        .flatMap(it ->
+            send(it, request).or(() -> withLetter(job).flatMap(moved -> send(moved, request))))
         .map(it -> it.refusal().<RerunOutcome>map(RerunOutcome.NotStored::new))
         .orElse(refusal);
   }
@@ -217,11 +216,10 @@ public final class RedisReruns implements Reruns, PartReruns {
     Optional<RerunOutcome> refusal =
         check
             .obstacleTo(join)
-            .or(
-                () ->
-                    calls
-                        .admit(runs.homeOf(join.name()), Owner.NOBODY, 0)
-                        .map(RerunOutcome.NotStored::new))
+            .or(() ->
+                calls
+                    .admit(runs.homeOf(join.name()), Owner.NOBODY, 0)
+                    .map(RerunOutcome.NotStored::new))
             .or(() -> createRepair(join.name(), call.data("queues", GSON.toJson(check.queues()))));
     ofLastStep.filter(any -> refusal.isEmpty()).ifPresent(letters::discard);
     return refusal;

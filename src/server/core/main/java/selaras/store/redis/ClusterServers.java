@@ -72,12 +72,11 @@ final class ClusterServers extends ChangingServers {
 
   /** Closes the connections to nodes that have left the cluster. */
   private void closeOthers(Set<String> nodes) {
-    servers.forEach(
-        (address, server) -> {
-          if (!nodes.contains(address.toString()) && servers.remove(address, server)) {
-            server.close();
-          }
-        });
+    servers.forEach((address, server) -> {
+      if (!nodes.contains(address.toString()) && servers.remove(address, server)) {
+        server.close();
+      }
+    });
   }
 
   /**

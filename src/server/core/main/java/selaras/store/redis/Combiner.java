@@ -152,9 +152,8 @@ abstract class Combiner<C, R> {
 
   private void executeBlocking(Asked<C, R> asked) {
     runBlocking(asked.what, asked.timeout)
-        .whenComplete(
-            (with, failure) ->
-                CallBatch.later(() -> Futures.end(asked.result, with, failure), Runnable::run));
+        .whenComplete((with, failure) ->
+            CallBatch.later(() -> Futures.end(asked.result, with, failure), Runnable::run));
   }
 
   /** Does the same as {@link #run}, and returns the outcome as a completed future. */

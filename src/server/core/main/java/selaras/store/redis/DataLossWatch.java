@@ -116,12 +116,11 @@ final class DataLossWatch implements AutoCloseable {
     var call = withReports(REPORT, List.of(loss.text())).with("only_count", true);
     return scripts
         .runWithRetries(call)
-        .thenAccept(
-            added -> {
-              if (added.equals(1L)) {
-                countAndLog(loss);
-              }
-            });
+        .thenAccept(added -> {
+          if (added.equals(1L)) {
+            countAndLog(loss);
+          }
+        });
   }
 
   private synchronized void countAndLog(LostMessages loss) {
@@ -159,12 +158,9 @@ final class DataLossWatch implements AutoCloseable {
     Map<String, List<Count>> newest = new HashMap<>();
     all.stream()
         .collect(groupingBy(Count::shard))
-        .forEach(
-            (shard, counts) ->
-                unlessUnavailable(
-                    () ->
-                        keepNewest(
-                            newest, checkShard(servers, scripts, counts, onlyReads), counts)));
+        .forEach((shard, counts) ->
+            unlessUnavailable(
+                () -> keepNewest(newest, checkShard(servers, scripts, counts, onlyReads), counts)));
   }
 
   private void updateWarning(Servers servers, RedisScripts scripts) {
@@ -237,18 +233,17 @@ final class DataLossWatch implements AutoCloseable {
 
   private List<String> newReports() {
     List<String> reports = new ArrayList<>();
-    unreported.forEach(
-        (server, loss) ->
-            reports.add(
-                loss.trips()
-                    + " "
-                    + loss.fromMillis()
-                    + " "
-                    + loss.untilMillis()
-                    + " "
-                    + server
-                    + " "
-                    + reportId));
+    unreported.forEach((server, loss) ->
+        reports.add(
+            loss.trips()
+                + " "
+                + loss.fromMillis()
+                + " "
+                + loss.untilMillis()
+                + " "
+                + server
+                + " "
+                + reportId));
     return reports;
   }
 

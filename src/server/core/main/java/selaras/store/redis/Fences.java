@@ -137,9 +137,8 @@ public final class Fences {
     }
 
     private CompletableFuture<Object> repeat(boolean isHeld, String stamp) {
-      return attempt.apply(
-          call ->
-              guard.apply(isHeld ? call.data("held_at", stamp) : call.with("is_released", true)));
+      return attempt.apply(call ->
+          guard.apply(isHeld ? call.data("held_at", stamp) : call.with("is_released", true)));
     }
   }
 

@@ -106,15 +106,14 @@ final class RedisCall implements RedisServer.Request {
       calls.forEach(call -> call.fail(noMaster));
       return;
     }
-    byServer.forEach(
-        (server, its) -> {
-          if (context.outages.isDown(server.address())) {
-            its.forEach(RedisCall::send);
-            return;
-          }
-          var replies = server.begin(its, context.timeout).iterator();
-          CallBatch.include(() -> its.forEach(call -> replies.next().whenComplete(call::ended)));
-        });
+    byServer.forEach((server, its) -> {
+      if (context.outages.isDown(server.address())) {
+        its.forEach(RedisCall::send);
+        return;
+      }
+      var replies = server.begin(its, context.timeout).iterator();
+      CallBatch.include(() -> its.forEach(call -> replies.next().whenComplete(call::ended)));
+    });
   }
 
   @Override
@@ -309,14 +308,13 @@ final class RedisCall implements RedisServer.Request {
   }
 
   private void runOn(Executor executor, Runnable step) {
-    executor.execute(
-        () -> {
-          try {
-            step.run();
-          } catch (RuntimeException | Error e) {
-            fail(e);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        step.run();
+      } catch (RuntimeException | Error e) {
+        fail(e);
+      }
+    });
   }
 
   private void fail(Throwable failure) {

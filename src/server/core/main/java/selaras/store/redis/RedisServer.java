@@ -385,14 +385,13 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
 
   /** Returns whether the server passes the check, which sends a command to it. */
   boolean passes(Predicate<Connection> check) {
-    return withConnection(
-        connection -> {
-          boolean isUp = check.test(connection);
-          if (!isUp) {
-            closeConnections("it is not a working master");
-          }
-          return isUp;
-        });
+    return withConnection(connection -> {
+      boolean isUp = check.test(connection);
+      if (!isUp) {
+        closeConnections("it is not a working master");
+      }
+      return isUp;
+    });
   }
 
   /** Those in use end their exchanges first, which may have further round trips. */

@@ -224,13 +224,12 @@ public final class RedisSettingsReader extends ConfigReader {
   private void useStore(String key, BiConsumer<File, char[]> use) {
     optional(key)
         .map(File::new)
-        .ifPresent(
-            file -> {
-              if (!file.canRead()) {
-                throw new IllegalArgumentException(key + " names no readable file: " + file);
-              }
-              use.accept(file, password(key + ".password").orElse("").toCharArray());
-            });
+        .ifPresent(file -> {
+          if (!file.canRead()) {
+            throw new IllegalArgumentException(key + " names no readable file: " + file);
+          }
+          use.accept(file, password(key + ".password").orElse("").toCharArray());
+        });
   }
 
   /** Returns a password, which may also be the content of a file. */

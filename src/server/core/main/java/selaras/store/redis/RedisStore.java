@@ -234,9 +234,8 @@ public final class RedisStore implements Store, AutoCloseable {
         servers.masters().stream()
             .filter(it -> it.address().toString().equals(address))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new StoreUnavailableException(address + " is no longer a master", false, null));
+            .orElseThrow(() ->
+                new StoreUnavailableException(address + " is no longer a master", false, null));
     return atMaster(master, () -> master.inspect(commands));
   }
 
@@ -273,14 +272,13 @@ public final class RedisStore implements Store, AutoCloseable {
    * when nothing has arrived on it for the given time.
    */
   public void subscribe(JedisPubSub subscriber, Duration maxSilence, String... channels) {
-    failures.translating(
-        () -> {
-          RedisServer master = servers.serverFor(List.of());
-          try (Jedis own = connections.openSubscriber(master.address(), maxSilence)) {
-            own.subscribe(subscriber, channels);
-          }
-          return null;
-        });
+    failures.translating(() -> {
+      RedisServer master = servers.serverFor(List.of());
+      try (Jedis own = connections.openSubscriber(master.address(), maxSilence)) {
+        own.subscribe(subscriber, channels);
+      }
+      return null;
+    });
   }
 
   /**

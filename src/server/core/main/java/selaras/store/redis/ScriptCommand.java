@@ -43,12 +43,10 @@ final class ScriptCommand extends CommandArguments {
       return commands;
     }
     List<CommandArguments> all = new ArrayList<>(commands);
-    all.replaceAll(
-        it ->
-            it instanceof ScriptCommand command
-                    && LuaLibrary.hasNamedArguments(command.script().name())
-                ? new ScriptCommand(command, stamp)
-                : it);
+    all.replaceAll(it ->
+        it instanceof ScriptCommand command && LuaLibrary.hasNamedArguments(command.script().name())
+            ? new ScriptCommand(command, stamp)
+            : it);
     return all;
   }
 

@@ -92,13 +92,12 @@ final class ServerCheck {
     Stream.of("aof_last_write_status", "aof_last_bgrewrite_status", "rdb_last_bgsave_status")
         .filter(status -> info.is(status, "err"))
         .findFirst()
-        .ifPresent(
-            status ->
-                warn(
-                    Setting.DISK,
-                    "Redis could not write to its dir (%s is err), and may refuse all changes."
-                        + " Its log has the cause, which is often a full disk.",
-                    status));
+        .ifPresent(status ->
+            warn(
+                Setting.DISK,
+                "Redis could not write to its dir (%s is err), and may refuse all changes."
+                    + " Its log has the cause, which is often a full disk.",
+                status));
   }
 
   private void checkTemplates() {

@@ -71,9 +71,8 @@ public record ServerInfo(Map<String, String> fields) {
   Optional<String> changeMark() {
     String file = text("run_id").orElse("") + " " + number("aof_rewrites");
     return text("aof_current_size")
-        .filter(
-            any ->
-                FILE_IS_CURRENT.entrySet().stream().allMatch(it -> is(it.getKey(), it.getValue())))
+        .filter(any ->
+            FILE_IS_CURRENT.entrySet().stream().allMatch(it -> is(it.getKey(), it.getValue())))
         .map(size -> file + " " + size);
   }
 

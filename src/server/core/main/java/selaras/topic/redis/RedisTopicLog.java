@@ -198,9 +198,8 @@ public final class RedisTopicLog implements TopicLog {
     for (Shipment it : shipments) {
       String source = TopicQueues.source(topic, it.subscriber());
       results.add(
-          Futures.begun(
-              () ->
-                  copying.add(source, it.target(), it.copies(), it.overflow(), it.dropsOldest())));
+          Futures.begun(() ->
+              copying.add(source, it.target(), it.copies(), it.overflow(), it.dropsOldest())));
     }
     Supplier<CompletableFuture<List<CompletableFuture<OptionalInt>>>> sendAndPoll =
         () -> {

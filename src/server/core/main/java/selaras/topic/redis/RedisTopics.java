@@ -82,21 +82,19 @@ public final class RedisTopics implements Topics {
 
   @Override
   public CompletableFuture<List<ProduceOutcome>> publish(String topic, Produce command) {
-    return Futures.begun(
-        () ->
-            TemporaryName.TOPIC.matches(topic)
-                ? publishIfExists(topic, command)
-                : work.produce(HiddenQueue.of(topic), command));
+    return Futures.begun(() ->
+        TemporaryName.TOPIC.matches(topic)
+            ? publishIfExists(topic, command)
+            : work.produce(HiddenQueue.of(topic), command));
   }
 
   private CompletableFuture<List<ProduceOutcome>> publishIfExists(String topic, Produce command) {
     return temporaries
         .exists(topic)
-        .thenCompose(
-            exists ->
-                exists
-                    ? work.produce(HiddenQueue.of(topic), command)
-                    : CompletableFuture.failedFuture(TemporaryRefusedException.ended(topic)));
+        .thenCompose(exists ->
+            exists
+                ? work.produce(HiddenQueue.of(topic), command)
+                : CompletableFuture.failedFuture(TemporaryRefusedException.ended(topic)));
   }
 
   /** Writes a new temporary topic, which is not entered in the catalog of topics. */
@@ -289,16 +287,15 @@ public final class RedisTopics implements Topics {
     ended.keySet().removeAll(current.keySet());
     ended.values().removeIf(it -> it.state() == SubscriptionState.OK);
     return TopicDefinitions.topic((String) reply.get(0))
-        .map(
-            it ->
-                new TopicStats(
-                    topic,
-                    it,
-                    (Long) reply.get(1),
-                    (Long) reply.get(2),
-                    List.copyOf(current.values()),
-                    List.copyOf(ended.values()),
-                    TopicDefinitions.discards((String) reply.get(4))));
+        .map(it ->
+            new TopicStats(
+                topic,
+                it,
+                (Long) reply.get(1),
+                (Long) reply.get(2),
+                List.copyOf(current.values()),
+                List.copyOf(ended.values()),
+                TopicDefinitions.discards((String) reply.get(4))));
   }
 
   /**

@@ -88,15 +88,14 @@ class WaitingCalls {
   private void checkAll() {
     long present = tokens.refresh();
     long now = clock.millis();
-    editions.forEach(
-        (wait, checked) -> {
-          if (wait.hasOutlivedToken(now)) {
-            wait.call.refuse(wait.outcome, Problem.invalidToken());
-          } else if (checked < present) {
-            check(wait);
-            editions.replace(wait, present);
-          }
-        });
+    editions.forEach((wait, checked) -> {
+      if (wait.hasOutlivedToken(now)) {
+        wait.call.refuse(wait.outcome, Problem.invalidToken());
+      } else if (checked < present) {
+        check(wait);
+        editions.replace(wait, present);
+      }
+    });
   }
 
   private void check(Wait wait) {

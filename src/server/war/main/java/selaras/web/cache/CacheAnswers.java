@@ -24,15 +24,14 @@ final class CacheAnswers {
   static JsonAnswer batch(CacheRequests.Keys keys, Map<String, ReadOutcome> outcomes) {
     List<JsonAnswer> entries = new ArrayList<>();
     Map<String, Long> absentVersions = new LinkedHashMap<>();
-    outcomes.forEach(
-        (key, outcome) -> {
-          switch (outcome) {
-            case ReadOutcome.Found found -> entries.add(found(new JsonAnswer(), key, found));
-            case ReadOutcome.Absent nothing -> absentVersions.put(key, nothing.version());
-            case ReadOutcome.StaleFence stale ->
-                throw Problem.staleFence(stale.fence(), stale.newestToken());
-          }
-        });
+    outcomes.forEach((key, outcome) -> {
+      switch (outcome) {
+        case ReadOutcome.Found found -> entries.add(found(new JsonAnswer(), key, found));
+        case ReadOutcome.Absent nothing -> absentVersions.put(key, nothing.version());
+        case ReadOutcome.StaleFence stale ->
+            throw Problem.staleFence(stale.fence(), stale.newestToken());
+      }
+    });
     List<String> leftOut =
         keys.possible().stream().filter(key -> !outcomes.containsKey(key)).distinct().toList();
     List<String> absent =

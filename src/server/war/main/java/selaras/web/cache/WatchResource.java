@@ -86,20 +86,18 @@ public class WatchResource {
         cache
             .watches()
             .poll(id, after, body.timeOrZero("wait_ms", MAX_WAIT), callbacks)
-            .orElseThrow(
-                () ->
-                    cache.watches().givesLeases() || !cache.wake().isDone()
-                        ? noSuchWatch()
-                        : noProof());
+            .orElseThrow(() ->
+                cache.watches().givesLeases() || !cache.wake().isDone()
+                    ? noSuchWatch()
+                    : noProof());
     return call.waitFor(news)
-        .thenApply(
-            its ->
-                JsonAnswer.success()
-                    .with(ID, id)
-                    .with("position", its.position())
-                    .with("keys", its.keys())
-                    .withFlag("all", its.all())
-                    .with("lease_ms", its.leaseMillis()));
+        .thenApply(its ->
+            JsonAnswer.success()
+                .with(ID, id)
+                .with("position", its.position())
+                .with("keys", its.keys())
+                .withFlag("all", its.all())
+                .with("lease_ms", its.leaseMillis()));
   }
 
   @DELETE

@@ -71,11 +71,10 @@ public class ClusterResource {
   public CompletionStage<JsonAnswer> members() {
     return membership
         .isChanging()
-        .thenApply(
-            changing ->
-                answer(membership.members(), changing)
-                    .with("release", commonRelease())
-                    .with("time", System.currentTimeMillis()));
+        .thenApply(changing ->
+            answer(membership.members(), changing)
+                .with("release", commonRelease())
+                .with("time", System.currentTimeMillis()));
   }
 
   /** Returns the latest release that all members are known to have reached. */
@@ -133,19 +132,18 @@ public class ClusterResource {
     }
     return membership
         .transferLeadership(successor)
-        .thenApply(
-            attempted -> {
-              if (!attempted) {
-                requireLeadership();
-                throw Problem.of(
-                    409,
-                    "node silent",
-                    successor
-                        .map(id -> id.value() + " does not respond")
-                        .orElse("no other member responds"));
-              }
-              return leadership();
-            });
+        .thenApply(attempted -> {
+          if (!attempted) {
+            requireLeadership();
+            throw Problem.of(
+                409,
+                "node silent",
+                successor
+                    .map(id -> id.value() + " does not respond")
+                    .orElse("no other member responds"));
+          }
+          return leadership();
+        });
   }
 
   private JsonAnswer leadership() {

@@ -66,12 +66,10 @@ class HealthProbe {
         answer.flatMap(response -> NodeHealth.read(name, url(peer), response.body()));
     long now = System.nanoTime();
     read.ifPresent(node -> answeredAtNanos.put(peer, now));
-    return read.orElseGet(
-        () -> {
-          Long before = answeredAtNanos.get(peer);
-          return NodeHealth.silent(
-              name, url(peer), before == null ? null : (now - before) / 1_000_000);
-        });
+    return read.orElseGet(() -> {
+      Long before = answeredAtNanos.get(peer);
+      return NodeHealth.silent(name, url(peer), before == null ? null : (now - before) / 1_000_000);
+    });
   }
 
   private String url(Peer peer) {

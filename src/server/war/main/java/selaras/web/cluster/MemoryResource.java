@@ -52,29 +52,26 @@ public class MemoryResource {
     return census.byKind().entrySet().stream()
         .filter(it -> it.getValue() > 0)
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("kind", it.getKey().word())
-                    .with("label", it.getKey().label())
-                    .with("bytes", it.getValue()))
+        .map(it ->
+            new JsonAnswer()
+                .with("kind", it.getKey().word())
+                .with("label", it.getKey().label())
+                .with("bytes", it.getValue()))
         .toList();
   }
 
   private static List<JsonAnswer> largest(MemoryCensus census, NameChecks rights) {
     return census
         .named()
-        .filter(
-            it ->
-                rights.sees(
-                    it.kind() == Account.Kind.TOPIC ? NameKind.TOPIC : NameKind.QUEUE, it.name()))
+        .filter(it ->
+            rights.sees(
+                it.kind() == Account.Kind.TOPIC ? NameKind.TOPIC : NameKind.QUEUE, it.name()))
         .limit(MAX_LARGEST)
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("kind", it.kind().word())
-                    .with("name", it.name())
-                    .with("bytes", census.bytesOf(it)))
+        .map(it ->
+            new JsonAnswer()
+                .with("kind", it.kind().word())
+                .with("name", it.name())
+                .with("bytes", census.bytesOf(it)))
         .toList();
   }
 }

@@ -43,13 +43,12 @@ public class RedisRecoveryResource {
     String loss = status.possibleLoss().orElseThrow(() -> refusal(whyNot(status)));
     return failover
         .recover(epoch)
-        .thenApply(
-            isDecided -> {
-              if (!isDecided) {
-                throw refusal("the servers have changed meanwhile; read the status again");
-              }
-              return JsonAnswer.success().with("possible_loss", loss);
-            });
+        .thenApply(isDecided -> {
+          if (!isDecided) {
+            throw refusal("the servers have changed meanwhile; read the status again");
+          }
+          return JsonAnswer.success().with("possible_loss", loss);
+        });
   }
 
   private static String whyNot(FailoverStatus status) {

@@ -79,11 +79,10 @@ class SnapshotTaker {
       CompletableFuture<Optional<SharedSurveys.Aged>> survey, NameChecks rights) {
     try {
       return Futures.await(survey)
-          .map(
-              it ->
-                  new SurveyAnswers(it.survey(), rights, limits.queues())
-                      .summary()
-                      .with("age_ms", it.age().toMillis()))
+          .map(it ->
+              new SurveyAnswers(it.survey(), rights, limits.queues())
+                  .summary()
+                  .with("age_ms", it.age().toMillis()))
           .orElseGet(() -> new JsonAnswer().with("pending", true));
     } catch (StoreUnavailableException e) {
       return null;

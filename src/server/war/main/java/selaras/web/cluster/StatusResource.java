@@ -156,14 +156,13 @@ public class StatusResource {
     DiskVerdict verdict = disks.verdict(use);
     return verdict.times().entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("node_id", it.getKey().value())
-                    .with("disk", use.label())
-                    .with("sync_ms", it.getValue().median() / 1e3)
-                    .with("longest_sync_ms", it.getValue().longest() / 1e3)
-                    .with("slow", verdict.slow().contains(it.getKey())));
+        .map(it ->
+            new JsonAnswer()
+                .with("node_id", it.getKey().value())
+                .with("disk", use.label())
+                .with("sync_ms", it.getValue().median() / 1e3)
+                .with("longest_sync_ms", it.getValue().longest() / 1e3)
+                .with("slow", verdict.slow().contains(it.getKey())));
   }
 
   private JsonAnswer pages() {

@@ -56,11 +56,10 @@ record SurveyAnswers(WorkSurvey survey, NameChecks rights, int maxNamed) {
             blockedTopics(),
             "late_schedules",
             lateSchedules())
-        .forEach(
-            (field, all) -> {
-              answer.with(field, all.stream().limit(maxNamed).toList());
-              omitted.withPositive(field, (long) all.size() - maxNamed);
-            });
+        .forEach((field, all) -> {
+          answer.with(field, all.stream().limit(maxNamed).toList());
+          omitted.withPositive(field, (long) all.size() - maxNamed);
+        });
     return answer
         .with("omitted", omitted)
         .withFlag("schedules_unavailable", survey.lateness().isEmpty())
@@ -99,12 +98,11 @@ record SurveyAnswers(WorkSurvey survey, NameChecks rights, int maxNamed) {
     return Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
         .filter(it -> it.state() != SubscriptionState.OK && it.backlog() > 0)
         .limit(1)
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("topic", topic.topic())
-                    .with("queue", it.definition().queue())
-                    .with("backlog", it.backlog()));
+        .map(it ->
+            new JsonAnswer()
+                .with("topic", topic.topic())
+                .with("queue", it.definition().queue())
+                .with("backlog", it.backlog()));
   }
 
   private List<JsonAnswer> lateSchedules() {
@@ -112,11 +110,10 @@ record SurveyAnswers(WorkSurvey survey, NameChecks rights, int maxNamed) {
         .filter(it -> it.getValue().compareTo(LATE) > 0)
         .filter(it -> rights.sees(NameKind.SCHEDULE, it.getKey()))
         .sorted(Map.Entry.<String, Duration>comparingByValue().reversed())
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("schedule", it.getKey())
-                    .with("late_ms", it.getValue().toMillis()))
+        .map(it ->
+            new JsonAnswer()
+                .with("schedule", it.getKey())
+                .with("late_ms", it.getValue().toMillis()))
         .toList();
   }
 }

@@ -114,35 +114,31 @@ final class DefinitionsPlan {
   private static List<JsonAnswer> differences(JsonObject from, JsonObject to) {
     return Stream.concat(to.keySet().stream(), from.keySet().stream())
         .distinct()
-        .filter(
-            member ->
-                !Objects.equals(
-                    Objects.toString(from.get(member), null),
-                    Objects.toString(to.get(member), null)))
-        .map(
-            member ->
-                new JsonAnswer()
-                    .with("member", member)
-                    .with("from", from.get(member))
-                    .with("to", to.get(member)))
+        .filter(member ->
+            !Objects.equals(
+                Objects.toString(from.get(member), null), Objects.toString(to.get(member), null)))
+        .map(member ->
+            new JsonAnswer()
+                .with("member", member)
+                .with("from", from.get(member))
+                .with("to", to.get(member)))
         .toList();
   }
 
   private void noteReferences(WrittenDefinition definition, Set<DefinitionName> defined) {
-    REFERENCES.forEach(
-        (member, kind) -> {
-          if (definition.members().get(member) instanceof JsonPrimitive name) {
-            var target = new DefinitionName(kind, name.getAsString());
-            needed.add(target);
-            if (!defined.contains(target) && !present.containsKey(target)) {
-              // no refusal, since its first message creates it
-              warn(
-                  definition,
-                  "%s: no %s is defined; correct the name, or add it under %s"
-                      .formatted(member, target, kind.key));
-            }
-          }
-        });
+    REFERENCES.forEach((member, kind) -> {
+      if (definition.members().get(member) instanceof JsonPrimitive name) {
+        var target = new DefinitionName(kind, name.getAsString());
+        needed.add(target);
+        if (!defined.contains(target) && !present.containsKey(target)) {
+          // no refusal, since its first message creates it
+          warn(
+              definition,
+              "%s: no %s is defined; correct the name, or add it under %s"
+                  .formatted(member, target, kind.key));
+        }
+      }
+    });
     if (definition.name().kind() == DefinitionKind.SUBSCRIPTION) {
       var queue = new DefinitionName(DefinitionKind.QUEUE, definition.name().names().getLast());
       needed.add(queue);

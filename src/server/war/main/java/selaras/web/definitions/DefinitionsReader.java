@@ -33,10 +33,8 @@ public final class DefinitionsReader {
   static List<WrittenDefinition> read(String text) {
     Node top =
         YamlValues.parse(text)
-            .orElseThrow(
-                () ->
-                    YamlValues.mistake(
-                        1, "the text is empty; write \"queues: {}\" to define nothing"));
+            .orElseThrow(() ->
+                YamlValues.mistake(1, "the text is empty; write \"queues: {}\" to define nothing"));
     var reader = new DefinitionsReader();
     reader.readTop(top);
     return reader.found.stream().sorted(Comparator.comparing(it -> it.name().kind())).toList();

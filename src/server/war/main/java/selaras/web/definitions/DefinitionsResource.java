@@ -60,25 +60,23 @@ public class DefinitionsResource {
     if (isDryRun) {
       body.call().noteDryRun();
     }
-    return texts.run(
-        () -> {
-          NameChecks rights = body.call().rights();
-          DefinitionsPlan plan = applier.plan(text, rights);
-          List<JsonAnswer> unlisted =
-              unlisted(
-                  plan.unlisted().stream().filter(it -> it.allows(rights, Right.MANAGE)).toList());
-          List<JsonAnswer> changes =
-              isDryRun
-                  ? plan.steps().stream()
-                      .filter(Step::isChange)
-                      .map(DefinitionsApplier::describe)
-                      .toList()
-                  : applier.carryOut(plan, body.call().caller());
-          return JsonAnswer.success()
-              .with("changes", changes)
-              .with("unlisted", unlisted)
-              .with("warnings", plan.warnings().isEmpty() ? null : plan.warnings());
-        });
+    return texts.run(() -> {
+      NameChecks rights = body.call().rights();
+      DefinitionsPlan plan = applier.plan(text, rights);
+      List<JsonAnswer> unlisted =
+          unlisted(plan.unlisted().stream().filter(it -> it.allows(rights, Right.MANAGE)).toList());
+      List<JsonAnswer> changes =
+          isDryRun
+              ? plan.steps().stream()
+                  .filter(Step::isChange)
+                  .map(DefinitionsApplier::describe)
+                  .toList()
+              : applier.carryOut(plan, body.call().caller());
+      return JsonAnswer.success()
+          .with("changes", changes)
+          .with("unlisted", unlisted)
+          .with("warnings", plan.warnings().isEmpty() ? null : plan.warnings());
+    });
   }
 
   private List<JsonAnswer> unlisted(List<DefinitionName> names) {
@@ -90,18 +88,16 @@ public class DefinitionsResource {
     Map<DefinitionName, Long> messages = new HashMap<>();
     admin
         .stats(catalog.partitionsOfAll(queues), Gaps.REFUSED)
-        .forEach(
-            (queue, it) ->
-                messages.put(
-                    new DefinitionName(DefinitionKind.QUEUE, queue),
-                    it.depth() + it.inFlight() + it.delayed() + it.waiting() + it.dead()));
+        .forEach((queue, it) ->
+            messages.put(
+                new DefinitionName(DefinitionKind.QUEUE, queue),
+                it.depth() + it.inFlight() + it.delayed() + it.waiting() + it.dead()));
     return names.stream()
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("subject", it.toString())
-                    .with("path", it.path())
-                    .with("messages", messages.get(it)))
+        .map(it ->
+            new JsonAnswer()
+                .with("subject", it.toString())
+                .with("path", it.path())
+                .with("messages", messages.get(it)))
         .toList();
   }
 }

@@ -59,9 +59,8 @@ class StoredDefinitions {
                 .thenComparing(it -> String.join("\0", it.names())));
     catalog
         .latestOfAll()
-        .forEach(
-            (queue, it) ->
-                add(all, DefinitionKind.QUEUE, queueResource.describe(queue, it), it.properties()));
+        .forEach((queue, it) ->
+            add(all, DefinitionKind.QUEUE, queueResource.describe(queue, it), it.properties()));
     webhookResource.describeAll().forEach(it -> add(all, DefinitionKind.WEBHOOK, it, Map.of()));
     topics.list("", ALL).forEach(topic -> addTopic(all, topic));
     addSchedules(all);

@@ -45,10 +45,9 @@ public class EventsResource {
             ? List.of(Kind.values())
             : List.of(Kind.valueOf(kind.toUpperCase(Locale.ROOT)));
     int max = call.query().count("max", DEFAULT_MAX, 2 * HistoryStore.MAX_EVENTS);
-    return largeResponses.ofList(
-        () ->
-            JsonAnswer.success()
-                .with("events", latest(call, kinds, max).map(it -> describe(it)).toList()));
+    return largeResponses.ofList(() ->
+        JsonAnswer.success()
+            .with("events", latest(call, kinds, max).map(it -> describe(it)).toList()));
   }
 
   /**

@@ -32,12 +32,11 @@ public class QueueHistoryResource {
   @RequiresRight(to = Right.KNOW, on = NameKind.QUEUE)
   public CompletionStage<JsonAnswer> show(@Context Call call) {
     String queue = call.name();
-    return largeResponses.ofList(
-        () ->
-            JsonAnswer.success()
-                .with("queue", queue)
-                .with("interval_ms", history.interval().toMillis())
-                .with("points", history.of(queue).stream().map(it -> describe(it)).toList()));
+    return largeResponses.ofList(() ->
+        JsonAnswer.success()
+            .with("queue", queue)
+            .with("interval_ms", history.interval().toMillis())
+            .with("points", history.of(queue).stream().map(it -> describe(it)).toList()));
   }
 
   private static JsonAnswer describe(QueueHistory.Point point) {
@@ -53,11 +52,10 @@ public class QueueHistoryResource {
             .withFlag("after_gap", point.isAfterGap());
     return point
         .rates()
-        .map(
-            rates ->
-                answer
-                    .with("produced_per_second", rounded(rates.produced()))
-                    .with("acknowledged_per_second", rounded(rates.acknowledged())))
+        .map(rates ->
+            answer
+                .with("produced_per_second", rounded(rates.produced()))
+                .with("acknowledged_per_second", rounded(rates.acknowledged())))
         .orElse(answer);
   }
 

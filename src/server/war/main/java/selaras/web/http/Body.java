@@ -293,13 +293,12 @@ public final class Body extends Members {
       checkValue(prefix + member, Content.ofJson(object.json.toString()), any -> false);
     }
     Map<String, T> values = new LinkedHashMap<>();
-    object.json.forEach(
-        (name, value) -> {
-          checkName(prefix + member, name, call.limits());
-          if (value != JsonValue.NULL) {
-            values.put(name, reader.apply(object.prefix + name, value));
-          }
-        });
+    object.json.forEach((name, value) -> {
+      checkName(prefix + member, name, call.limits());
+      if (value != JsonValue.NULL) {
+        values.put(name, reader.apply(object.prefix + name, value));
+      }
+    });
     return values;
   }
 

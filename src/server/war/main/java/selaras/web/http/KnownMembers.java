@@ -73,12 +73,11 @@ public final class KnownMembers {
         checkUnknown(query, "", name);
       }
     }
-    json.forEach(
-        (name, value) -> {
-          if (!(query.has(name) && (parameters.contains(name) || name.equals(REQUEST_ID)))) {
-            check(body, "", name, value);
-          }
-        });
+    json.forEach((name, value) -> {
+      if (!(query.has(name) && (parameters.contains(name) || name.equals(REQUEST_ID)))) {
+        check(body, "", name, value);
+      }
+    });
   }
 
   private void check(Level level, String prefix, String name, JsonValue value) {
@@ -187,11 +186,10 @@ public final class KnownMembers {
 
     List<String> paths() {
       List<String> paths = new ArrayList<>();
-      members.forEach(
-          (name, inner) -> {
-            paths.add(name);
-            inner.paths().forEach(path -> paths.add(name + "." + path));
-          });
+      members.forEach((name, inner) -> {
+        paths.add(name);
+        inner.paths().forEach(path -> paths.add(name + "." + path));
+      });
       return paths;
     }
   }

@@ -65,25 +65,23 @@ public class LargeResponses {
     return known.thenApplyAsync(
         Function.identity(),
         writing ->
-            messageThreads.execute(
-                () -> {
-                  try {
-                    writing.run();
-                  } finally {
-                    release.run();
-                  }
-                }));
+            messageThreads.execute(() -> {
+              try {
+                writing.run();
+              } finally {
+                release.run();
+              }
+            }));
   }
 
   /** Returns a future that is completed in a thread for cached values if they are long. */
   public <T> CompletableFuture<T> ofValues(CompletableFuture<T> answer, ToLongFunction<T> chars) {
-    return answer.thenCompose(
-        known -> {
-          long length = chars.applyAsLong(known);
-          return length > SHORT_CHARS
-              ? answer.thenApplyAsync(Function.identity(), values.counting(length, valueThreads))
-              : answer;
-        });
+    return answer.thenCompose(known -> {
+      long length = chars.applyAsLong(known);
+      return length > SHORT_CHARS
+          ? answer.thenApplyAsync(Function.identity(), values.counting(length, valueThreads))
+          : answer;
+    });
   }
 
   /**
@@ -92,13 +90,12 @@ public class LargeResponses {
    */
   public <T> CompletableFuture<T> ofResults(CompletableFuture<T> answer, ToLongFunction<T> chars) {
     return ofValues(
-        answer.thenApply(
-            known -> {
-              if (chars.applyAsLong(known) > SHORT_CHARS) {
-                requireRoomForValues();
-              }
-              return known;
-            }),
+        answer.thenApply(known -> {
+          if (chars.applyAsLong(known) > SHORT_CHARS) {
+            requireRoomForValues();
+          }
+          return known;
+        }),
         chars);
   }
 

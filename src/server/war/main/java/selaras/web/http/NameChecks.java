@@ -69,10 +69,9 @@ public record NameChecks(Caller caller, Function<String, QueueFeed> feeds) {
 
   private boolean usesMessages() {
     return Stream.of(NameKind.QUEUE, NameKind.TOPIC)
-        .anyMatch(
-            kind ->
-                caller.rights().allowSome(Right.SEND, kind)
-                    || caller.rights().allowSome(Right.CONSUME, kind));
+        .anyMatch(kind ->
+            caller.rights().allowSome(Right.SEND, kind)
+                || caller.rights().allowSome(Right.CONSUME, kind));
   }
 
   /** Returns the name, or throws a 403 that names the principal, the right and the name. */
@@ -156,11 +155,10 @@ public record NameChecks(Caller caller, Function<String, QueueFeed> feeds) {
    */
   public TopicStats visiblePartOf(TopicStats topic) {
     boolean manages = may(Right.MANAGE, NameKind.TOPIC, topic.topic());
-    return topic.withQueues(
-        queue ->
-            seesQueue(queue)
-                ? Optional.of(queue)
-                : Optional.of(queue).filter(any -> manages).map(NameChecks::withoutSecret));
+    return topic.withQueues(queue ->
+        seesQueue(queue)
+            ? Optional.of(queue)
+            : Optional.of(queue).filter(any -> manages).map(NameChecks::withoutSecret));
   }
 
   private static String withoutSecret(String queue) {

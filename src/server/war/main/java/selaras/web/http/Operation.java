@@ -52,10 +52,9 @@ public record Operation(
         .map(type -> type.getAnnotation(HttpMethod.class))
         .filter(http -> http != null)
         .findFirst()
-        .map(
-            http ->
-                new Operation(
-                    http.value(), path(method), role, members(method, role), rights(method, role)));
+        .map(http ->
+            new Operation(
+                http.value(), path(method), role, members(method, role), rights(method, role)));
   }
 
   private static Consumer<Call> rights(Method method, Role role) {

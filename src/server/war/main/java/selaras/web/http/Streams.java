@@ -79,11 +79,10 @@ public class Streams {
             .name("event-stream")
             .unstarted(() -> run(sender, stream, end, releasePlace));
     call.waitFor(end)
-        .exceptionally(
-            hungUp -> {
-              thread.interrupt();
-              return null;
-            });
+        .exceptionally(hungUp -> {
+          thread.interrupt();
+          return null;
+        });
     call.streams = true;
     thread.start();
   }

@@ -96,11 +96,9 @@ final class JobAnswers {
   static JsonAnswer part(PartsPage.Part part) {
     JsonAnswer answer = named(new JsonAnswer().with("place", part.place()), part.name());
     return part.outcome()
-        .map(
-            it ->
-                withValue(
-                    answer.with("state", it.state().word()).with("reason", orNull(it.reason())),
-                    it))
+        .map(it ->
+            withValue(
+                answer.with("state", it.state().word()).with("reason", orNull(it.reason())), it))
         .orElseGet(() -> answer.with("state", "open"));
   }
 

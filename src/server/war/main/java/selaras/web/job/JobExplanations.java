@@ -44,13 +44,12 @@ public class JobExplanations {
     }
     return reader
         .input(job)
-        .map(
-            it ->
-                rights.may(Right.LOOK, NameKind.QUEUE, it.queue())
-                    ? answer
-                        .with("input", MessagesResource.describe(it.message(), Map.of()))
-                        .with("input_queue", it.queue())
-                    : answer.with("input_missing", "forbidden"))
+        .map(it ->
+            rights.may(Right.LOOK, NameKind.QUEUE, it.queue())
+                ? answer
+                    .with("input", MessagesResource.describe(it.message(), Map.of()))
+                    .with("input_queue", it.queue())
+                : answer.with("input_missing", "forbidden"))
         .orElseGet(() -> answer.with("input_missing", "gone"));
   }
 

@@ -65,10 +65,8 @@ public class JobFilters {
     return only.isPresent()
         ? List.of(call.require(right, NameKind.QUEUE, only.get()))
         : catalog.names("", Integer.MAX_VALUE).stream()
-            .filter(
-                it ->
-                    !TemporaryName.QUEUE.matches(it)
-                        && call.rights().may(right, NameKind.QUEUE, it))
+            .filter(it ->
+                !TemporaryName.QUEUE.matches(it) && call.rights().may(right, NameKind.QUEUE, it))
             .toList();
   }
 }

@@ -59,11 +59,10 @@ public class JobResource {
         isLatest ? readLatest(name, wait, call) : readRun(name, wait, call);
     return largeResponses
         .ofResults(job.thenApply(JobResource::found), it -> it.status().value().length())
-        .thenApply(
-            it -> {
-              JobRights.requireReading(call, name.queue(), it.sender());
-              return JobAnswers.whole(JsonAnswer.success(), it, call.rights());
-            });
+        .thenApply(it -> {
+          JobRights.requireReading(call, name.queue(), it.sender());
+          return JobAnswers.whole(JsonAnswer.success(), it, call.rights());
+        });
   }
 
   private CompletableFuture<Optional<Job>> readRun(JobName name, Duration time, Call call) {
@@ -79,12 +78,11 @@ public class JobResource {
     }
     var outcome = new CompletableFuture<JobWaits.Outcome>();
     latest
-        .thenCompose(
-            it -> {
-              var wait = await(it, time, call);
-              outcome.whenComplete((any, hangup) -> wait.cancel(false));
-              return wait;
-            })
+        .thenCompose(it -> {
+          var wait = await(it, time, call);
+          outcome.whenComplete((any, hangup) -> wait.cancel(false));
+          return wait;
+        })
         .whenComplete((it, failure) -> Futures.end(outcome, it, Futures.causeOf(failure)));
     return call.waitFor(outcome).thenApply(JobResource::seen);
   }
@@ -94,14 +92,13 @@ public class JobResource {
     var wait = waits.await(name, time, call.owner(), call.connection().endOfWait());
     if (!call.rights().may(Right.LOOK, NameKind.QUEUE, name.queue())) {
       Futures.begun(() -> jobs.read(name, false))
-          .thenAccept(
-              job -> {
-                try {
-                  job.ifPresent(it -> JobRights.requireReading(call, name.queue(), it.sender()));
-                } catch (Problem refusal) {
-                  wait.completeExceptionally(refusal);
-                }
-              });
+          .thenAccept(job -> {
+            try {
+              job.ifPresent(it -> JobRights.requireReading(call, name.queue(), it.sender()));
+            } catch (Problem refusal) {
+              wait.completeExceptionally(refusal);
+            }
+          });
     }
     return wait;
   }

@@ -63,15 +63,14 @@ public class JobsResource {
   public CompletionStage<JsonAnswer> running(@Context Call call) {
     String queue = call.name();
     int max = call.query().count("max", limits.batchMax(), limits.batchMax());
-    return largeResponses.ofList(
-        () ->
-            JsonAnswer.success()
-                .with("queue", queue)
-                .with(
-                    "jobs",
-                    jobs.running(queue, max).stream()
-                        .map(it -> JobAnswers.whole(new JsonAnswer(), it, call.rights()))
-                        .toList()));
+    return largeResponses.ofList(() ->
+        JsonAnswer.success()
+            .with("queue", queue)
+            .with(
+                "jobs",
+                jobs.running(queue, max).stream()
+                    .map(it -> JobAnswers.whole(new JsonAnswer(), it, call.rights()))
+                    .toList()));
   }
 
   /** Reruns the jobs that a filter finds, for a few seconds at a time. */

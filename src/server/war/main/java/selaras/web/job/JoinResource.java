@@ -169,16 +169,14 @@ public class JoinResource {
     long after = query.optionalNumber("after", 0, Integer.MAX_VALUE).orElse(0);
     int max = query.count("max", limits.batchMax(), MAX_PARTS_AT_ONCE);
     Optional<String> step = query.optionalText("final_step", any -> true);
-    return largeResponses.ofList(
-        () -> {
-          PartsPage page =
-              joins.parts(name, which, after, max).orElseThrow(JoinResource::noSuchJoin);
-          JobRights.requireReading(call, name.queue(), page.creator());
-          step.ifPresent(it -> requireSender(name, it));
-          return JobAnswers.named(JsonAnswer.success(), name)
-              .with("parts", page.parts().stream().map(JobAnswers::part).toList())
-              .withPositive("next", page.next());
-        });
+    return largeResponses.ofList(() -> {
+      PartsPage page = joins.parts(name, which, after, max).orElseThrow(JoinResource::noSuchJoin);
+      JobRights.requireReading(call, name.queue(), page.creator());
+      step.ifPresent(it -> requireSender(name, it));
+      return JobAnswers.named(JsonAnswer.success(), name)
+          .with("parts", page.parts().stream().map(JobAnswers::part).toList())
+          .withPositive("next", page.next());
+    });
   }
 
   /** A final step can outlast its join in a dead-letter queue. */

@@ -52,10 +52,8 @@ public class JoinsResource {
         queue ->
             only.orElse(queue).equals(queue)
                 && call.rights().may(Right.LOOK, NameKind.QUEUE, queue);
-    return largeResponses.ofList(
-        () ->
-            PartialLists.ifAccepted(
-                call, gaps -> answer(joins.open(ofQueue, max, gaps), max, call)));
+    return largeResponses.ofList(() ->
+        PartialLists.ifAccepted(call, gaps -> answer(joins.open(ofQueue, max, gaps), max, call)));
   }
 
   private static JsonAnswer answer(List<OpenJoins> all, int max, Call call) {
@@ -69,10 +67,9 @@ public class JoinsResource {
         .flatMap(some -> some.stillest().stream().map(it -> new Entry(it, some.standstill(it))))
         .sorted(Comparator.comparing(Entry::standstill).reversed())
         .limit(max)
-        .map(
-            it ->
-                JobAnswers.whole(new JsonAnswer(), it.join, call.rights())
-                    .with("still_ms", it.standstill.toMillis()))
+        .map(it ->
+            JobAnswers.whole(new JsonAnswer(), it.join, call.rights())
+                .with("still_ms", it.standstill.toMillis()))
         .toList();
   }
 }

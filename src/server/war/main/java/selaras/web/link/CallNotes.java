@@ -50,13 +50,12 @@ final class CallNotes implements ClientConnection.Notes {
 
   /** Passes the notes that have arrived to the listener, if there is one yet. */
   void deliver() {
-    steps.execute(
-        () -> {
-          for (String json; listener != null && (json = unread.poll()) != null; ) {
-            unreadChars.addAndGet(-json.length() - CHARS_PER_NOTE);
-            listener.accept(json);
-          }
-        });
+    steps.execute(() -> {
+      for (String json; listener != null && (json = unread.poll()) != null; ) {
+        unreadChars.addAndGet(-json.length() - CHARS_PER_NOTE);
+        listener.accept(json);
+      }
+    });
   }
 
   @Override

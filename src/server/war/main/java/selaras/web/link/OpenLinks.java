@@ -96,10 +96,9 @@ public class OpenLinks {
     Owner owner = call.owner();
     places
         .take(owner)
-        .ifPresent(
-            reached -> {
-              throw Problem.tooMany(reached);
-            });
+        .ifPresent(reached -> {
+          throw Problem.tooMany(reached);
+        });
     CompletableFuture<WebConnection> upgraded = new CompletableFuture<>();
     var handshake = LinkRequest.Handshake.of(call.request());
     ClientConnection client = call.connection();

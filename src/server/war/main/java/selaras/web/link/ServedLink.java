@@ -250,11 +250,10 @@ final class ServedLink {
       return;
     }
     (next.isFinishing().getAsBoolean() ? links.finishers : links.servers)
-        .execute(
-            () -> {
-              passedOn.release();
-              next.serve().run();
-            });
+        .execute(() -> {
+          passedOn.release();
+          next.serve().run();
+        });
   }
 
   private void serve(Frame.Ask ask, OpenCall open) {

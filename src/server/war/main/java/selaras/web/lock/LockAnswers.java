@@ -118,11 +118,10 @@ final class LockAnswers {
   /** Returns the resources of a lock, each with how it is locked. */
   static List<JsonAnswer> parts(List<Claim> wants) {
     return wants.stream()
-        .map(
-            want ->
-                new JsonAnswer()
-                    .with("resource_id", want.resource())
-                    .with("lock_type", want.mode().word()))
+        .map(want ->
+            new JsonAnswer()
+                .with("resource_id", want.resource())
+                .with("lock_type", want.mode().word()))
         .toList();
   }
 

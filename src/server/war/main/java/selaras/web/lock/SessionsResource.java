@@ -88,8 +88,7 @@ public class SessionsResource {
       @PathParam("session_id") String sessionId, @Context Call call) {
     return largeResponses
         .ofList(locks.session(call.own("session_id", sessionId)))
-        .thenApply(
-            view ->
-                LockViewAnswers.session(view.orElseThrow(() -> LockAnswers.noSession(sessionId))));
+        .thenApply(view ->
+            LockViewAnswers.session(view.orElseThrow(() -> LockAnswers.noSession(sessionId))));
   }
 }

@@ -18,11 +18,10 @@ final class DiscardAges {
   /** Returns the seconds by name and cause. */
   static Map<List<String>, Double> of(Map<String, Discards> byName) {
     Map<List<String>, Double> ages = new HashMap<>();
-    byName.forEach(
-        (name, its) ->
-            its.recent()
-                .byCause()
-                .forEach((cause, it) -> ages.put(List.of(name, cause.word()), it.agoMs() / 1e3)));
+    byName.forEach((name, its) ->
+        its.recent()
+            .byCause()
+            .forEach((cause, it) -> ages.put(List.of(name, cause.word()), it.agoMs() / 1e3)));
     return ages;
   }
 }

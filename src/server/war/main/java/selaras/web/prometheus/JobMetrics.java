@@ -49,13 +49,12 @@ class JobMetrics {
     var all = metrics.of("jobs_", this::figures);
     Stream.of(JobState.values())
         .filter(JobState::hasEnded)
-        .forEach(
-            state ->
-                all.counter(
-                    state.word(),
-                    "Jobs and joins with the outcome " + state.word() + ".",
-                    "queue",
-                    it -> totals(it, state)));
+        .forEach(state ->
+            all.counter(
+                state.word(),
+                "Jobs and joins with the outcome " + state.word() + ".",
+                "queue",
+                it -> totals(it, state)));
     List<String> labels = List.of("queue", "percentile");
     all.gauge(
         "wait_seconds",
@@ -78,12 +77,10 @@ class JobMetrics {
   private static Map<List<String>, Double> seconds(
       Map<String, Figures> all, Function<JobTimings, Map<Integer, Long>> time) {
     Map<List<String>, Double> series = new HashMap<>();
-    all.forEach(
-        (queue, its) ->
-            time.apply(its.timings())
-                .forEach(
-                    (percentile, millis) ->
-                        series.put(List.of(queue, percentile.toString()), millis / 1e3)));
+    all.forEach((queue, its) ->
+        time.apply(its.timings())
+            .forEach((percentile, millis) ->
+                series.put(List.of(queue, percentile.toString()), millis / 1e3)));
     return series;
   }
 

@@ -87,14 +87,13 @@ class JoinMetrics {
     Map<String, Figures> shown = new HashMap<>();
     all.entrySet().stream()
         .sorted((a, b) -> b.getValue().standstill.compareTo(a.getValue().standstill))
-        .forEachOrdered(
-            it ->
-                shown.merge(
-                    shown.size() < max || it.getValue().standstill.compareTo(STUCK) > 0
-                        ? it.getKey()
-                        : "",
-                    it.getValue(),
-                    Figures::plus));
+        .forEachOrdered(it ->
+            shown.merge(
+                shown.size() < max || it.getValue().standstill.compareTo(STUCK) > 0
+                    ? it.getKey()
+                    : "",
+                it.getValue(),
+                Figures::plus));
     return shown;
   }
 }

@@ -105,11 +105,10 @@ class LimitMetrics {
               .sorted(Comparator.comparingDouble(it -> -it.own().ratio()));
       NamedSeries.topOrTroubled(
               ranking, limits.queues(), it -> named.contains(it.queue()) || isFilling(it.own()))
-          .forEach(
-              it -> {
-                List<String> labels = List.of(name(it), it.own().limit().kind().word());
-                figure.apply(it.own()).ifPresent(value -> series.put(labels, value));
-              });
+          .forEach(it -> {
+            List<String> labels = List.of(name(it), it.own().limit().kind().word());
+            figure.apply(it.own()).ifPresent(value -> series.put(labels, value));
+          });
       return series;
     };
   }

@@ -57,13 +57,12 @@ record MetricSet<S>(
         .name(prefix + name)
         .help(help)
         .labelNames(labels.toArray(String[]::new))
-        .callback(
-            out ->
-                read(
-                    name,
-                    its ->
-                        all.apply(its)
-                            .forEach((of, value) -> out.call(value, of.toArray(String[]::new)))))
+        .callback(out ->
+            read(
+                name,
+                its ->
+                    all.apply(its)
+                        .forEach((of, value) -> out.call(value, of.toArray(String[]::new)))))
         .register(registry);
   }
 
@@ -91,9 +90,8 @@ record MetricSet<S>(
     SummaryWithCallback.builder()
         .name(prefix + name)
         .help(help)
-        .callback(
-            out ->
-                read(name, its -> out.call(count.applyAsLong(its), Double.NaN, seconds.apply(its))))
+        .callback(out ->
+            read(name, its -> out.call(count.applyAsLong(its), Double.NaN, seconds.apply(its))))
         .register(registry);
   }
 

@@ -91,16 +91,12 @@ class TopicMetrics {
   private Map<List<String>, Double> blocked(List<TopicStats> all) {
     var ranking =
         all.stream()
-            .flatMap(
-                topic ->
-                    Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
-                        .map(
-                            it ->
-                                Map.entry(
-                                    List.of(topic.topic(), label(it.definition().queue())),
-                                    it.state() == SubscriptionState.OK
-                                        ? 0
-                                        : it.oldestAgeMs() / 1e3)))
+            .flatMap(topic ->
+                Stream.concat(topic.subscriptions().stream(), topic.leaving().stream())
+                    .map(it ->
+                        Map.entry(
+                            List.of(topic.topic(), label(it.definition().queue())),
+                            it.state() == SubscriptionState.OK ? 0 : it.oldestAgeMs() / 1e3)))
             .sorted(Map.Entry.<List<String>, Double>comparingByValue().reversed());
     return NamedSeries.topOrTroubled(ranking, limits.queues(), it -> it.getValue() > 0)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));

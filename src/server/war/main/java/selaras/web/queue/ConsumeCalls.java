@@ -39,14 +39,13 @@ public class ConsumeCalls {
             () -> wait.isZero() || its.isConnected(), its.endOfWait(), its.window());
     CompletableFuture<ConsumeOutcome> outcome = longPolls.consume(queue, command, wait, connection);
     return (wait.isZero() ? outcome : call.waitFor(outcome))
-        .thenCompose(
-            end ->
-                switch (end) {
-                  case ConsumeOutcome.Delivered it ->
-                      largeResponses.ofMessages(
-                          call, it.deliveries(), Delivery.chars(it.deliveries()), it.reservation());
-                  case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
-                  case ConsumeOutcome.NodeStops it -> throw nodeStops.get();
-                });
+        .thenCompose(end ->
+            switch (end) {
+              case ConsumeOutcome.Delivered it ->
+                  largeResponses.ofMessages(
+                      call, it.deliveries(), Delivery.chars(it.deliveries()), it.reservation());
+              case ConsumeOutcome.OverLimit it -> throw Problem.tooMany(it.limit());
+              case ConsumeOutcome.NodeStops it -> throw nodeStops.get();
+            });
   }
 }

@@ -39,12 +39,11 @@ public final class DiscardAnswers {
 
   private static Stream<JsonAnswer> each(String name, Discards discards) {
     return discards.byCause().entrySet().stream()
-        .map(
-            it ->
-                new JsonAnswer()
-                    .with("cause", it.getKey().word())
-                    .with("count", it.getValue().count())
-                    .with("latest_ago_ms", it.getValue().agoMs())
-                    .with("detail", it.getKey().explain(name, it.getValue().count())));
+        .map(it ->
+            new JsonAnswer()
+                .with("cause", it.getKey().word())
+                .with("count", it.getValue().count())
+                .with("latest_ago_ms", it.getValue().agoMs())
+                .with("detail", it.getKey().explain(name, it.getValue().count())));
   }
 }

@@ -67,11 +67,10 @@ class GrantRequests {
     return subscriptions
         .find(credit.call().owner(), credit.name("subscription"))
         .filter(any -> !credit.has("queues"))
-        .map(
-            subscription -> {
-              CreditGrant grant = grant(credit);
-              return () -> subscription.grantIfKnown(grant);
-            });
+        .map(subscription -> {
+          CreditGrant grant = grant(credit);
+          return () -> subscription.grantIfKnown(grant);
+        });
   }
 
   static int pool(Body entry) {

@@ -97,20 +97,19 @@ public class MessagesResource {
     int max = requests.entries(query);
     Optional<Place> from =
         query.optionalText("cursor", text -> scan.place(text).isPresent()).flatMap(scan::place);
-    return largeResponses.ofList(
-        () -> {
-          if (from.isPresent()) {
-            return answer(queue, scan.step(from.get(), max, PeekedPage.SEARCH_TIME));
-          }
-          Step first =
-              search
-                  .lookUp(inspector, queue, states)
-                  .map(it -> new Step(List.of(it), 0, 0, Optional.of(scan.start())))
-                  .orElseGet(() -> scan.step(scan.start(), max, PeekedPage.SEARCH_TIME));
-          QueueStats stats = admin.stats(queue);
-          return answer(queue, first)
-              .with("total", states.stream().mapToLong(it -> it.countIn(stats)).sum());
-        });
+    return largeResponses.ofList(() -> {
+      if (from.isPresent()) {
+        return answer(queue, scan.step(from.get(), max, PeekedPage.SEARCH_TIME));
+      }
+      Step first =
+          search
+              .lookUp(inspector, queue, states)
+              .map(it -> new Step(List.of(it), 0, 0, Optional.of(scan.start())))
+              .orElseGet(() -> scan.step(scan.start(), max, PeekedPage.SEARCH_TIME));
+      QueueStats stats = admin.stats(queue);
+      return answer(queue, first)
+          .with("total", states.stream().mapToLong(it -> it.countIn(stats)).sum());
+    });
   }
 
   private JsonAnswer find(String queue, String id) {

@@ -37,11 +37,10 @@ public final class PartialLists {
   public static JsonAnswer withGaps(JsonAnswer answer, NameChecks rights, Gaps gaps) {
     List<JsonAnswer> entries =
         visible(rights, gaps).stream()
-            .map(
-                it ->
-                    new JsonAnswer()
-                        .with(kindOf(it.getKey()), nameOf(it.getKey()))
-                        .with("detail", it.getValue()))
+            .map(it ->
+                new JsonAnswer()
+                    .with(kindOf(it.getKey()), nameOf(it.getKey()))
+                    .with("detail", it.getValue()))
             .toList();
     return answer.with("unavailable", entries.isEmpty() ? null : entries);
   }

@@ -228,11 +228,10 @@ public class QueueAdminResource {
             .map(any -> QueueRequests.messageId(body, "message_id").toString());
     long until =
         body.optionalNumber("until", 0, Long.MAX_VALUE)
-            .orElseGet(
-                () ->
-                    messageId.isPresent()
-                        ? Long.MAX_VALUE
-                        : admin.beginRedrive(queue, body.requestId()));
+            .orElseGet(() ->
+                messageId.isPresent()
+                    ? Long.MAX_VALUE
+                    : admin.beginRedrive(queue, body.requestId()));
     Long nextUntil = messageId.isEmpty() ? until : null;
     if (body.choice("to", "queue", "origin").equals("origin")) {
       if (messageId.isPresent()) {

@@ -167,9 +167,8 @@ final class QueueAnswers {
     List<PushedMessage.Property> properties = new ArrayList<>(message.properties().size());
     message
         .properties()
-        .forEach(
-            (name, it) ->
-                properties.add(new PushedMessage.Property(name, it.type().word(), it.text())));
+        .forEach((name, it) ->
+            properties.add(new PushedMessage.Property(name, it.type().word(), it.text())));
     return new PushedMessage(
         message.id(),
         delivery.receipt().toString(),

@@ -95,12 +95,11 @@ public class QueueResource {
 
   /** Stores messages, and fetches them for the consumers that wait on this node. */
   private CompletableFuture<List<ProduceOutcome>> store(String queue, Produce command) {
-    return piggyback.carry(
-        () -> {
-          CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
-          dispatcher.messagesComing(queue, command.messages().size());
-          return stored;
-        });
+    return piggyback.carry(() -> {
+      CompletableFuture<List<ProduceOutcome>> stored = queues.produce(queue, command);
+      dispatcher.messagesComing(queue, command.messages().size());
+      return stored;
+    });
   }
 
   @GET
@@ -131,12 +130,10 @@ public class QueueResource {
     return consumeCalls
         .consume(call, queue, command, wait, Problem::nodeStops)
         .thenApply(all -> delivered(call, queue, command, all))
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof StandbyException standby
-                    ? CompletableFuture.completedFuture(
-                        QueueAnswers.standby(queue, command, standby))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof StandbyException standby
+                ? CompletableFuture.completedFuture(QueueAnswers.standby(queue, command, standby))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private JsonAnswer delivered(Call call, String queue, Consume command, List<Delivery> all) {
@@ -192,22 +189,20 @@ public class QueueResource {
     if (grant.isEmpty()) {
       return ackWithinLimits(body);
     }
-    return CallBatch.inOneRoundTrip(
-        () -> {
-          CompletionStage<JsonAnswer> acknowledged = ackWithinLimits(body);
-          grant.get().run();
-          return acknowledged;
-        });
+    return CallBatch.inOneRoundTrip(() -> {
+      CompletionStage<JsonAnswer> acknowledged = ackWithinLimits(body);
+      grant.get().run();
+      return acknowledged;
+    });
   }
 
   private CompletionStage<JsonAnswer> ackWithinLimits(Body body) {
     // the second attempt knows the new limit, and refuses each result that exceeds it
     return checkAndAck(body)
-        .exceptionallyCompose(
-            failure ->
-                Futures.causeOf(failure) instanceof ResultLimitLoweredException
-                    ? checkAndAck(body)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.causeOf(failure) instanceof ResultLimitLoweredException
+                ? checkAndAck(body)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletionStage<JsonAnswer> checkAndAck(Body body) {
@@ -223,11 +218,10 @@ public class QueueResource {
         () -> ackAll(queue, receipts.values(REFUSED), values, requestId, isBackground);
     if (body.flag("brief") && !receipts.hasRefused()) {
       return call.get()
-          .thenCompose(
-              outcomes ->
-                  outcomes.contains(LeaseOutcome.NOT_LATEST)
-                      ? results(queue, receipts, () -> CompletableFuture.completedFuture(outcomes))
-                      : CompletableFuture.completedFuture(QueueAnswers.success(queue)));
+          .thenCompose(outcomes ->
+              outcomes.contains(LeaseOutcome.NOT_LATEST)
+                  ? results(queue, receipts, () -> CompletableFuture.completedFuture(outcomes))
+                  : CompletableFuture.completedFuture(QueueAnswers.success(queue)));
     }
     return results(queue, receipts, call);
   }
@@ -257,12 +251,11 @@ public class QueueResource {
       boolean isBackground) {
     Supplier<CompletableFuture<List<LeaseOutcome>>> call =
         () ->
-            CallBatch.inOneRoundTrip(
-                () -> {
-                  var outcomes = queues.ackAll(queue, receipts, results, requestId);
-                  jobWaits.acknowledging(receipts);
-                  return outcomes;
-                });
+            CallBatch.inOneRoundTrip(() -> {
+              var outcomes = queues.ackAll(queue, receipts, results, requestId);
+              jobWaits.acknowledging(receipts);
+              return outcomes;
+            });
     // results can be large, and a caller may be waiting for them
     return isBackground && results.isEmpty() ? piggyback.ride(call) : call.get();
   }
@@ -285,10 +278,9 @@ public class QueueResource {
             ? body.jsonItems("results", count)
             : Collections.nCopies(count, "");
     String queue = body.call().name();
-    return receipts.checked(
-        (receipt, i) ->
-            values.putIfAbsent(
-                receipt, jobs.result(body, "results[" + i + "]", all.get(i), queue, receipt)));
+    return receipts.checked((receipt, i) ->
+        values.putIfAbsent(
+            receipt, jobs.result(body, "results[" + i + "]", all.get(i), queue, receipt)));
   }
 
   private static CompletionStage<JsonAnswer> results(
@@ -364,8 +356,7 @@ public class QueueResource {
   private CompletionStage<JsonAnswer> settle(String queue, LeaseCommand command) {
     return queues
         .settle(queue, command)
-        .thenApply(
-            outcome ->
-                QueueAnswers.settled(QueueAnswers.success(queue), command.receipt(), outcome));
+        .thenApply(outcome ->
+            QueueAnswers.settled(QueueAnswers.success(queue), command.receipt(), outcome));
   }
 }

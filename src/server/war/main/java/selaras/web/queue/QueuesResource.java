@@ -91,22 +91,19 @@ public class QueuesResource {
     Optional<QueueSurvey> survey = isByName ? Optional.empty() : surveyIfAvailable();
     Set<String> asked =
         survey.filter(any -> showsAwaited).map(QueueSurvey::awaited).orElse(Set.of());
-    return lists.run(
-        () -> {
-          List<String> names =
-              names(call.rights(), part, after, isByName ? skip + max : Integer.MAX_VALUE).toList();
-          Set<String> awaited =
-              new HashSet<>(matching(asked.stream(), call.rights(), part).toList());
-          names.forEach(awaited::remove); // created since the survey
-          List<String> all = Stream.concat(names.stream(), awaited.stream()).sorted().toList();
-          List<String> ordered = survey.map(it -> it.byAttention(all)).orElse(names);
-          Set<String> unattended = survey.map(QueueSurvey::unattended).orElse(Set.of());
-          Gaps gaps = Gaps.allowed();
-          List<String> shown = ordered.stream().skip(skip).limit(max).toList();
-          var page = entries(shown, unattended, awaited, gaps);
-          return PartialLists.withGaps(
-              JsonAnswer.success().with("queues", page), call.rights(), gaps);
-        });
+    return lists.run(() -> {
+      List<String> names =
+          names(call.rights(), part, after, isByName ? skip + max : Integer.MAX_VALUE).toList();
+      Set<String> awaited = new HashSet<>(matching(asked.stream(), call.rights(), part).toList());
+      names.forEach(awaited::remove); // created since the survey
+      List<String> all = Stream.concat(names.stream(), awaited.stream()).sorted().toList();
+      List<String> ordered = survey.map(it -> it.byAttention(all)).orElse(names);
+      Set<String> unattended = survey.map(QueueSurvey::unattended).orElse(Set.of());
+      Gaps gaps = Gaps.allowed();
+      List<String> shown = ordered.stream().skip(skip).limit(max).toList();
+      var page = entries(shown, unattended, awaited, gaps);
+      return PartialLists.withGaps(JsonAnswer.success().with("queues", page), call.rights(), gaps);
+    });
   }
 
   /** Without a survey, a list is still useful in the order of its names. */
@@ -134,12 +131,11 @@ public class QueuesResource {
               .withFlag("awaited", awaited.contains(queue));
       if (!unavailable.contains(queue)) { // a queue that is being deleted has not been read
         gaps.read(queue, () -> fullness.computeIfAbsent(queue, backlogs::ofQueue))
-            .ifPresent(
-                it ->
-                    LimitAnswers.withBacklog(
-                        QueueAdminAnswers.stats(
-                            entry, queue, stats.getOrDefault(queue, QueueStats.NONE)),
-                        it));
+            .ifPresent(it ->
+                LimitAnswers.withBacklog(
+                    QueueAdminAnswers.stats(
+                        entry, queue, stats.getOrDefault(queue, QueueStats.NONE)),
+                    it));
       }
       entries.add(entry);
     }
@@ -153,11 +149,9 @@ public class QueuesResource {
   @ChecksRights
   @Reads(query = "partial")
   public JsonAnswer limits(@Context Call call) {
-    return lists.run(
-        () ->
-            PartialLists.ifAccepted(
-                call,
-                gaps -> LimitAnswers.survey(backlogs.survey(gaps).of(call.rights()::seesQueue))));
+    return lists.run(() ->
+        PartialLists.ifAccepted(
+            call, gaps -> LimitAnswers.survey(backlogs.survey(gaps).of(call.rights()::seesQueue))));
   }
 
   /** Lists the worker pools, as of the latest survey. */

@@ -78,31 +78,28 @@ public class ReceiveResource {
     outcome.whenComplete((any, failure) -> subscription.abandon());
     subscription
         .ended()
-        .thenRun(
-            () -> {
-              if (!outcome.isDone() && !call.connection().isConnected()) {
-                outcome.cancel(false);
-              }
-              // without any result, the node is stopping
-              if (results.isEmpty()) {
-                outcome.completeExceptionally(Problem.nodeStops());
-              } else if (!outcome.complete(List.copyOf(results))) {
-                results.forEach(dispatcher::handBack);
-              }
-            });
-    CallBatch.include(
-        () -> {
-          orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
-          collected.hasResult.thenRun(subscription::close);
+        .thenRun(() -> {
+          if (!outcome.isDone() && !call.connection().isConnected()) {
+            outcome.cancel(false);
+          }
+          // without any result, the node is stopping
+          if (results.isEmpty()) {
+            outcome.completeExceptionally(Problem.nodeStops());
+          } else if (!outcome.complete(List.copyOf(results))) {
+            results.forEach(dispatcher::handBack);
+          }
         });
+    CallBatch.include(() -> {
+      orFail(outcome, () -> credit.forEach(it -> GrantRequests.spend(it, subscription)));
+      collected.hasResult.thenRun(subscription::close);
+    });
     return allowed
-        .thenCompose(
-            all ->
-                largeResponses.ofMessages(
-                    call,
-                    all,
-                    all.stream().mapToLong(GrantResult::chars).sum(),
-                    () -> all.forEach(it -> it.reservation().release())))
+        .thenCompose(all ->
+            largeResponses.ofMessages(
+                call,
+                all,
+                all.stream().mapToLong(GrantResult::chars).sum(),
+                () -> all.forEach(it -> it.reservation().release())))
         .thenApply(new GrantAnswers(catalog, heartbeats, false)::of);
   }
 

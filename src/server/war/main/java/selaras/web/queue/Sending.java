@@ -97,12 +97,11 @@ public class Sending {
         store.apply(command).whenComplete((any, failure) -> body.call().endSend());
     return wait.isZero()
         ? first
-        : first.thenCompose(
-            outcomes ->
-                isFull(outcomes) && waits.take(command.owner()).isEmpty()
-                    ? awaitRoom(body.call(), () -> store.apply(command), outcomes, end)
-                        .whenComplete((any, failure) -> waits.giveBack(command.owner()))
-                    : first);
+        : first.thenCompose(outcomes ->
+            isFull(outcomes) && waits.take(command.owner()).isEmpty()
+                ? awaitRoom(body.call(), () -> store.apply(command), outcomes, end)
+                    .whenComplete((any, failure) -> waits.giveBack(command.owner()))
+                : first);
   }
 
   /** Only a call that has stored nothing can be repeated, since its answer is not remembered. */
@@ -135,11 +134,10 @@ public class Sending {
         };
     return CompletableFuture.supplyAsync(repetitions, Thread::startVirtualThread)
         .whenComplete((outcomes, failure) -> over.complete(null))
-        .thenCompose(
-            outcomes ->
-                isFull(outcomes)
-                    ? allowed.thenApply(any -> outcomes)
-                    : CompletableFuture.completedFuture(outcomes));
+        .thenCompose(outcomes ->
+            isFull(outcomes)
+                ? allowed.thenApply(any -> outcomes)
+                : CompletableFuture.completedFuture(outcomes));
   }
 
   private static JsonAnswer stored(

@@ -178,9 +178,8 @@ public class TransactionsResource {
         }
         receipts.add(
             Receipt.parse(text)
-                .map(
-                    receipt ->
-                        new TransactedReceipt(queue, receipt, jobs.result(entry, queue, text)))
+                .map(receipt ->
+                    new TransactedReceipt(queue, receipt, jobs.result(entry, queue, text)))
                 .orElseThrow(() -> TransactionAnswers.notLatest(queue)));
       }
     }
@@ -251,18 +250,17 @@ public class TransactionsResource {
     boolean isMine = call.query().choice("whose", "all", "mine").equals("mine");
     Optional<Owner> owner =
         isMine || call.caller().isLimited() ? Optional.of(call.owner()) : Optional.empty();
-    return largeResponses.ofList(
-        () ->
-            JsonAnswer.success()
-                .with("messages_max", Transactions.ENTRIES_MAX)
-                .with(
-                    "transactions",
-                    transactions.list(owner).stream().map(TransactionAnswers::open).toList())
-                .with(
-                    "heuristic",
-                    transactions.heuristicOutcomes(owner).stream()
-                        .map(TransactionAnswers::heuristic)
-                        .toList()));
+    return largeResponses.ofList(() ->
+        JsonAnswer.success()
+            .with("messages_max", Transactions.ENTRIES_MAX)
+            .with(
+                "transactions",
+                transactions.list(owner).stream().map(TransactionAnswers::open).toList())
+            .with(
+                "heuristic",
+                transactions.heuristicOutcomes(owner).stream()
+                    .map(TransactionAnswers::heuristic)
+                    .toList()));
   }
 
   /**

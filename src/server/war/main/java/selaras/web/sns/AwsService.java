@@ -58,9 +58,8 @@ enum AwsService {
       }
       case Map<?, ?> map -> {
         xml.begin(name);
-        map.forEach(
-            (key, text) ->
-                element(xml, "entry", new JsonAnswer().with("key", key).with("value", text)));
+        map.forEach((key, text) ->
+            element(xml, "entry", new JsonAnswer().with("key", key).with("value", text)));
       }
       default -> {
         xml.text(name, value.toString());

@@ -96,11 +96,10 @@ final class FilterPolicy {
   private static boolean isNested(JsonNode policy) {
     return policy
         .propertyStream()
-        .anyMatch(
-            member ->
-                member.getValue().isObject()
-                    || (isAlternatives(member)
-                        && member.getValue().valueStream().anyMatch(FilterPolicy::isNested)));
+        .anyMatch(member ->
+            member.getValue().isObject()
+                || (isAlternatives(member)
+                    && member.getValue().valueStream().anyMatch(FilterPolicy::isNested)));
   }
 
   private static SnsException refused(String why) {

@@ -29,10 +29,9 @@ public class SnsApi {
    */
   public Optional<CompletableFuture<WholeResponse>> answer(Call call, String form) {
     return AwsService.of(form)
-        .map(
-            service ->
-                Futures.begun(() -> begin(service, SnsRequest.parse(form), call))
-                    .exceptionally(failure -> service.error(SnsException.of(failure))));
+        .map(service ->
+            Futures.begun(() -> begin(service, SnsRequest.parse(form), call))
+                .exceptionally(failure -> service.error(SnsException.of(failure))));
   }
 
   private CompletableFuture<WholeResponse> begin(

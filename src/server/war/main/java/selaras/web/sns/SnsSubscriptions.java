@@ -135,11 +135,10 @@ public class SnsSubscriptions {
 
   private static Stream<Map.Entry<String, JsonAnswer>> entries(SnsCall call, TopicStats topic) {
     return subscriptionsOf(call, call.arnOf(topic.topic()), topic)
-        .map(
-            it ->
-                Map.entry(
-                    topic.topic() + SEPARATOR + it.queue(),
-                    new JsonAnswer(new LinkedHashMap<>(it.summary()))));
+        .map(it ->
+            Map.entry(
+                topic.topic() + SEPARATOR + it.queue(),
+                new JsonAnswer(new LinkedHashMap<>(it.summary()))));
   }
 
   /** Returns the subscription that a call names, or throws if the name can be that of none. */

@@ -22,15 +22,13 @@ final class StoredAttributes {
   static Map<String, String> changed(
       Map<String, String> stored, Map<String, String> changes, BinaryOperator<String> check) {
     Map<String, String> after = new TreeMap<>(stored);
-    changes.forEach(
-        (name, value) -> {
-          if (value.length() > MAX_VALUE_CHARS) {
-            throw SnsException.invalid(
-                name + ": can have at most " + MAX_VALUE_CHARS + " characters");
-          }
-          String checked = check.apply(name, value);
-          after.compute(PREFIX + name, (key, before) -> checked.isEmpty() ? null : checked);
-        });
+    changes.forEach((name, value) -> {
+      if (value.length() > MAX_VALUE_CHARS) {
+        throw SnsException.invalid(name + ": can have at most " + MAX_VALUE_CHARS + " characters");
+      }
+      String checked = check.apply(name, value);
+      after.compute(PREFIX + name, (key, before) -> checked.isEmpty() ? null : checked);
+    });
     return after;
   }
 
@@ -42,12 +40,11 @@ final class StoredAttributes {
   /** Returns the entries whose keys have a prefix, without that prefix. */
   static Map<String, String> withPrefix(String prefix, Map<String, String> stored) {
     Map<String, String> found = new TreeMap<>();
-    stored.forEach(
-        (key, value) -> {
-          if (key.startsWith(prefix)) {
-            found.put(key.substring(prefix.length()), value);
-          }
-        });
+    stored.forEach((key, value) -> {
+      if (key.startsWith(prefix)) {
+        found.put(key.substring(prefix.length()), value);
+      }
+    });
     return found;
   }
 

@@ -57,22 +57,20 @@ public final class AttributeProperties {
           default -> PropertyType.STRING;
         };
     return MessageProperty.of(type, text, words.length == 1 ? "" : words[1])
-        .orElseThrow(
-            () ->
-                SqsException.invalid(
-                    "Can't cast the value of message (user) attribute '%s' to a number."
-                        .formatted(name)));
+        .orElseThrow(() ->
+            SqsException.invalid(
+                "Can't cast the value of message (user) attribute '%s' to a number."
+                    .formatted(name)));
   }
 
   /** Returns the attributes for properties. SQS has no empty values, so these are left out. */
   public static JsonObject attributes(Map<String, MessageProperty> properties) {
     JsonObject attributes = new JsonObject();
-    properties.forEach(
-        (name, property) -> {
-          if (!property.text().isEmpty()) {
-            attributes.add(name, attribute(property));
-          }
-        });
+    properties.forEach((name, property) -> {
+      if (!property.text().isEmpty()) {
+        attributes.add(name, attribute(property));
+      }
+    });
     return attributes;
   }
 

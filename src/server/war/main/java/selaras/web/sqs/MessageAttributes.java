@@ -37,14 +37,13 @@ final class MessageAttributes {
   /** Returns whether XML 1.0 allows all characters of the text. */
   static boolean isAllowed(String text) {
     return text.codePoints()
-        .allMatch(
-            c ->
-                (c >= 0x20 && c <= 0xD7FF)
-                    || c == '\t'
-                    || c == '\n'
-                    || c == '\r'
-                    || (c >= 0xE000 && c <= 0xFFFD)
-                    || c >= 0x10000);
+        .allMatch(c ->
+            (c >= 0x20 && c <= 0xD7FF)
+                || c == '\t'
+                || c == '\n'
+                || c == '\r'
+                || (c >= 0xE000 && c <= 0xFFFD)
+                || c >= 0x10000);
   }
 
   /**

@@ -29,16 +29,15 @@ final class QueryForm {
   private static JsonObject object(FormTree node) {
     JsonObject object = new JsonObject();
     node.children()
-        .forEach(
-            (name, child) -> {
-              QueryNames.Collection collection = QueryNames.REQUESTS.get(name);
-              if (collection == null) {
-                object.add(name, value(child));
-              } else {
-                object.add(
-                    collection.member(), collection.isMap() ? map(child, collection) : list(child));
-              }
-            });
+        .forEach((name, child) -> {
+          QueryNames.Collection collection = QueryNames.REQUESTS.get(name);
+          if (collection == null) {
+            object.add(name, value(child));
+          } else {
+            object.add(
+                collection.member(), collection.isMap() ? map(child, collection) : list(child));
+          }
+        });
     return object;
   }
 

@@ -46,11 +46,10 @@ final class QueryXml {
       xml.end(name);
       return;
     }
-    object.forEach(
-        (key, value) -> {
-          xml.begin(names.member()).text(names.key(), key.toString());
-          member(action, names.value(), value);
-          xml.end(names.member());
-        });
+    object.forEach((key, value) -> {
+      xml.begin(names.member()).text(names.key(), key.toString());
+      member(action, names.value(), value);
+      xml.end(names.member());
+    });
   }
 }

@@ -35,11 +35,8 @@ public class SqsApi {
     }
     SqsProtocol protocol = SqsProtocol.of(call.request());
     return Futures.begun(() -> begin(protocol, call, parameters))
-        .handle(
-            (members, failure) ->
-                failure == null
-                    ? protocol.answer(members)
-                    : protocol.error(SqsException.of(failure)));
+        .handle((members, failure) ->
+            failure == null ? protocol.answer(members) : protocol.error(SqsException.of(failure)));
   }
 
   /** Begins the action, which the metrics and the log have as an operation of its own. */

@@ -35,13 +35,12 @@ public class SqsMoves {
   /** Returns the queues whose dead letters go to this queue. */
   List<String> sourcesOf(String queue) {
     return catalog.names("", limits.queuesMax()).stream()
-        .filter(
-            name ->
-                catalog
-                    .definition(name)
-                    .flatMap(QueueDefinition::deadLetterQueue)
-                    .filter(queue::equals)
-                    .isPresent())
+        .filter(name ->
+            catalog
+                .definition(name)
+                .flatMap(QueueDefinition::deadLetterQueue)
+                .filter(queue::equals)
+                .isPresent())
         .toList();
   }
 
@@ -86,11 +85,10 @@ public class SqsMoves {
     MoveTask task =
         tasks
             .start(source, destination, perSecond)
-            .orElseThrow(
-                () ->
-                    SqsException.invalid(
-                        "There is already a task running. Only one active task is allowed for a"
-                            + " source queue arn at a given time."));
+            .orElseThrow(() ->
+                SqsException.invalid(
+                    "There is already a task running. Only one active task is allowed for a"
+                        + " source queue arn at a given time."));
     return new JsonAnswer().with("TaskHandle", handle(task, request.address()));
   }
 
@@ -98,12 +96,11 @@ public class SqsMoves {
     return QueueAddress.nameInArn(arn)
         .map(name -> request.require(right, name))
         .filter(name -> catalog.latest(name).isPresent())
-        .orElseThrow(
-            () ->
-                SqsException.noSuchResource(
-                    "The resource that you specified for the "
-                        + parameter
-                        + " parameter doesn't exist."));
+        .orElseThrow(() ->
+            SqsException.noSuchResource(
+                "The resource that you specified for the "
+                    + parameter
+                    + " parameter doesn't exist."));
   }
 
   private static String handle(MoveTask task, QueueAddress address) {

@@ -117,12 +117,11 @@ public record SqsQueue(String name, QueueDefinition definition) {
     Map<String, String> tags = new TreeMap<>();
     definition
         .properties()
-        .forEach(
-            (property, value) -> {
-              if (property.startsWith(DefinitionEditor.TAG)) {
-                tags.put(property.substring(DefinitionEditor.TAG.length()), value);
-              }
-            });
+        .forEach((property, value) -> {
+          if (property.startsWith(DefinitionEditor.TAG)) {
+            tags.put(property.substring(DefinitionEditor.TAG.length()), value);
+          }
+        });
     return tags;
   }
 

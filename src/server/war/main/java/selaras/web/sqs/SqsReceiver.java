@@ -66,22 +66,20 @@ public class SqsReceiver {
             command,
             wait,
             () -> SqsException.unavailable("This node is stopping; try another one."))
-        .thenCompose(
-            all ->
-                all.isEmpty()
-                    ? afterNoMessages(queue, request, consumer)
-                    : CompletableFuture.completedFuture(result(all, format)));
+        .thenCompose(all ->
+            all.isEmpty()
+                ? afterNoMessages(queue, request, consumer)
+                : CompletableFuture.completedFuture(result(all, format)));
   }
 
   /** Consuming has refreshed the cache, which may now show a deletion or a default wait. */
   private CompletableFuture<JsonAnswer> afterNoMessages(
       SqsQueue assumed, SqsRequest request, RecentConsumers.Identity consumer) {
     return SqsQueue.find(catalog, assumed.name())
-        .thenCompose(
-            current ->
-                waitTime(assumed, request).isZero() && !waitTime(current, request).isZero()
-                    ? receive(current, request, consumer)
-                    : CompletableFuture.completedFuture(new JsonAnswer()));
+        .thenCompose(current ->
+            waitTime(assumed, request).isZero() && !waitTime(current, request).isZero()
+                ? receive(current, request, consumer)
+                : CompletableFuture.completedFuture(new JsonAnswer()));
   }
 
   private static Duration waitTime(SqsQueue queue, SqsRequest request) {

@@ -94,13 +94,12 @@ record SqsRequest(JsonObject members, Call call) {
   Optional<JsonObject> object(String name) {
     return Optional.ofNullable(members.get(name))
         .filter(value -> !value.isJsonNull())
-        .map(
-            value -> {
-              if (value instanceof JsonObject object) {
-                return object;
-              }
-              throw SqsException.invalid(name, value, "Must be a map.");
-            });
+        .map(value -> {
+          if (value instanceof JsonObject object) {
+            return object;
+          }
+          throw SqsException.invalid(name, value, "Must be a map.");
+        });
   }
 
   /** Returns the entries of a batch as requests of their own. */

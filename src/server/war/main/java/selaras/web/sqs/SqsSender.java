@@ -82,11 +82,10 @@ public class SqsSender {
       SqsRequest request, Function<SqsQueue, Draft> drafter) {
     return SqsQueue.find(catalog, request.queue())
         .thenCompose(cached -> storeIfCurrent(cached, request, drafter))
-        .thenCompose(
-            response ->
-                response
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> storeWithLatest(request, drafter)));
+        .thenCompose(response ->
+            response
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> storeWithLatest(request, drafter)));
   }
 
   /** Returns empty if nothing was stored, possibly because of outdated attributes. */
@@ -99,21 +98,19 @@ public class SqsSender {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return produce(cached, command(draft, request).basedOn(cached.definition()))
-        .thenApply(
-            outcomes ->
-                outcomes.stream().allMatch(ProduceOutcome.NoSuchQueue.class::isInstance)
-                    ? Optional.empty()
-                    : Optional.of(draft.response.apply(outcomes)));
+        .thenApply(outcomes ->
+            outcomes.stream().allMatch(ProduceOutcome.NoSuchQueue.class::isInstance)
+                ? Optional.empty()
+                : Optional.of(draft.response.apply(outcomes)));
   }
 
   private CompletableFuture<JsonAnswer> storeWithLatest(
       SqsRequest request, Function<SqsQueue, Draft> drafter) {
     return SqsQueue.findLatest(catalog, request.queue())
-        .thenCompose(
-            queue -> {
-              Draft draft = drafter.apply(queue);
-              return produce(queue, command(draft, request)).thenApply(draft.response);
-            });
+        .thenCompose(queue -> {
+          Draft draft = drafter.apply(queue);
+          return produce(queue, command(draft, request)).thenApply(draft.response);
+        });
   }
 
   private SqsBatch<Letter> batch(SqsQueue queue, SqsRequest request) {

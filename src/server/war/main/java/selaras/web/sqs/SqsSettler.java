@@ -29,11 +29,10 @@ public class SqsSettler {
     String name = request.queue();
     return SqsQueue.find(catalog, name)
         .thenCompose(exists -> call.apply(name))
-        .thenCompose(
-            outcomes ->
-                outcomes.stream().allMatch(LeaseOutcome.NOT_LATEST::equals)
-                    ? SqsQueue.findLatest(catalog, name).thenApply(exists -> outcomes)
-                    : CompletableFuture.completedFuture(outcomes));
+        .thenCompose(outcomes ->
+            outcomes.stream().allMatch(LeaseOutcome.NOT_LATEST::equals)
+                ? SqsQueue.findLatest(catalog, name).thenApply(exists -> outcomes)
+                : CompletableFuture.completedFuture(outcomes));
   }
 
   private static String receipt(SqsRequest request) {

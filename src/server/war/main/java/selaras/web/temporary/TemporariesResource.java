@@ -104,14 +104,12 @@ public class TemporariesResource {
 
   private static List<String> names(Body body) {
     return body.uncheckedNames("names", NAMES_MAX).stream()
-        .map(
-            name -> {
-              if (!TemporaryName.isAny(name.text())) {
-                throw Problem.badMember(
-                    name.member(), "is not the name of a temporary queue or topic");
-              }
-              return body.call().unlessForeign(name.text());
-            })
+        .map(name -> {
+          if (!TemporaryName.isAny(name.text())) {
+            throw Problem.badMember(name.member(), "is not the name of a temporary queue or topic");
+          }
+          return body.call().unlessForeign(name.text());
+        })
         .toList();
   }
 }

@@ -19,9 +19,8 @@ final class StatusFeedLimitsTest {
   void wrongSettings_areRefusedWithTheirKey() {
     assertThatThrownBy(() -> StatusFeedLimits.addresses("node-1=javascript:alert(1)"))
         .hasMessageContaining("console.nodes");
-    assertThatThrownBy(
-            () ->
-                new StatusFeedLimits(1, Duration.ofSeconds(4), Duration.ofSeconds(1), 1, Map.of()))
+    assertThatThrownBy(() ->
+            new StatusFeedLimits(1, Duration.ofSeconds(4), Duration.ofSeconds(1), 1, Map.of()))
         .hasMessageContaining("console.interval_ms");
   }
 }

@@ -23,9 +23,8 @@ final class IdleTimeoutTest {
     assertThat(Files.readAllLines(Path.of("payara/preboot.asadmin")))
         .filteredOn(line -> line.startsWith("set " + KEY + "="))
         .singleElement()
-        .satisfies(
-            line ->
-                assertThat(Integer.parseInt(line.substring(line.indexOf('=') + 1)))
-                    .isGreaterThan(LONGEST_REUSE));
+        .satisfies(line ->
+            assertThat(Integer.parseInt(line.substring(line.indexOf('=') + 1)))
+                .isGreaterThan(LONGEST_REUSE));
   }
 }

@@ -87,12 +87,10 @@ final class KnownMembersTest {
     OPERATIONS.values().stream()
         .filter(operation -> operation.role() == Role.OPERATOR)
         .map(Operation::name)
-        .forEach(
-            name -> {
-              assertThatThrownBy(() -> send(name, "odd=1", "{}")).hasMessageStartingWith("odd:");
-              assertThatThrownBy(() -> send(name, null, "{'odd':1}"))
-                  .hasMessageStartingWith("odd:");
-            });
+        .forEach(name -> {
+          assertThatThrownBy(() -> send(name, "odd=1", "{}")).hasMessageStartingWith("odd:");
+          assertThatThrownBy(() -> send(name, null, "{'odd':1}")).hasMessageStartingWith("odd:");
+        });
   }
 
   private static void send(String name, String query, String body) {

@@ -25,12 +25,11 @@ final class RequiresRoleTest {
     assertThat(methods)
         .filteredOn(method -> needed(method) == Role.READER)
         .map(method -> Operation.of(method).orElseThrow())
-        .allMatch(
-            operation ->
-                List.of("GET", "HEAD").contains(operation.method())
-                    || operation.path().equals("/cache/get")
-                    // a watch belongs to the reads of its owner
-                    || operation.path().startsWith("/cache-watch"));
+        .allMatch(operation ->
+            List.of("GET", "HEAD").contains(operation.method())
+                || operation.path().equals("/cache/get")
+                // a watch belongs to the reads of its owner
+                || operation.path().startsWith("/cache-watch"));
     assertThat(methods).noneMatch(method -> needed(method) == Role.NONE);
   }
 

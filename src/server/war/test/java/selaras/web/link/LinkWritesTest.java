@@ -75,12 +75,11 @@ final class LinkWritesTest {
 
   @Test
   void repliesOfABatch_wakeOneWriterAtItsEnd() throws Exception {
-    CallBatch.include(
-        () -> {
-          reply();
-          reply();
-          assertThat(writers).isEmpty();
-        });
+    CallBatch.include(() -> {
+      reply();
+      reply();
+      assertThat(writers).isEmpty();
+    });
     assertOneWriterSendsAll();
   }
 

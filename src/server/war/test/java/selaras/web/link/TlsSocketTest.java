@@ -44,13 +44,12 @@ final class TlsSocketTest {
       byte[] large = new byte[40_000];
       new Random(1).nextBytes(large);
       var echoed =
-          new FutureTask<>(
-              () -> {
-                client.startHandshake();
-                client.startHandshake(); // updates the keys
-                client.getOutputStream().write(large);
-                return client.getInputStream().readNBytes(large.length);
-              });
+          new FutureTask<>(() -> {
+            client.startHandshake();
+            client.startHandshake(); // updates the keys
+            client.getOutputStream().write(large);
+            return client.getInputStream().readNBytes(large.length);
+          });
       Thread.ofPlatform().daemon().start(echoed);
       ByteBuffer bytes = ByteBuffer.allocate(large.length);
       while (bytes.hasRemaining()) {

@@ -54,12 +54,8 @@ final class Fleet {
         .asString()
         .contains("all confirmed messages were handled");
     IntStream.range(0, FleetProgram.QUEUES)
-        .forEach(
-            it ->
-                cluster
-                    .api()
-                    .send("DELETE", 1, "/queue/" + prefix + it, "application/json", "")
-                    .ok());
+        .forEach(it ->
+            cluster.api().send("DELETE", 1, "/queue/" + prefix + it, "application/json", "").ok());
   }
 
   static String leadershipOf(TestCluster cluster) {

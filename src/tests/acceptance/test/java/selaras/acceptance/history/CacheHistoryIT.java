@@ -218,13 +218,12 @@ class CacheHistoryIT {
   private void readPlainly(int node, Random random, Map<String, Long> seen) {
     String key = pick(random);
     readPlainly(node, key)
-        .ifPresent(
-            version -> {
-              Long before = seen.put(key, version);
-              if (before != null && before > version) {
-                backwards.add("%s on node-%d: %d after %d".formatted(key, node, version, before));
-              }
-            });
+        .ifPresent(version -> {
+          Long before = seen.put(key, version);
+          if (before != null && before > version) {
+            backwards.add("%s on node-%d: %d after %d".formatted(key, node, version, before));
+          }
+        });
     Pause.millis(random.nextInt(4));
   }
 
@@ -269,11 +268,10 @@ class CacheHistoryIT {
   void strictHistory_ofAReadThatIsBehind_isNot() {
     Operation[] changed = new Operation[1];
     History stale =
-        history.map(
-            operation ->
-                operation.reply() instanceof Reply.Value value && value.version() > 5
-                    ? changed[0] = behind(operation, value)
-                    : operation);
+        history.map(operation ->
+            operation.reply() instanceof Reply.Value value && value.version() > 5
+                ? changed[0] = behind(operation, value)
+                : operation);
     assertThat(Linearizability.checkRegisters(stale)).isInstanceOf(Verdict.Violation.class);
     assertThat(changed[0]).isNotNull();
   }
@@ -293,9 +291,8 @@ class CacheHistoryIT {
   void readsOfAProgram_atAnyNode_neverGoBackwards() {
     Map<String, Long> seen = new HashMap<>();
     assertThat(programReads)
-        .filteredOn(
-            read ->
-                seen.merge(read.client() + read.key(), read.version(), Math::max) > read.version())
+        .filteredOn(read ->
+            seen.merge(read.client() + read.key(), read.version(), Math::max) > read.version())
         .as("seed " + seed)
         .isEmpty();
     long hits = programReads.stream().filter(CacheProgram.Read::isHit).count();

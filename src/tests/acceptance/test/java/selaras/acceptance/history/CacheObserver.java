@@ -37,18 +37,17 @@ final class CacheObserver {
    */
   List<Long> staleness() {
     Map<String, TreeMap<Long, Long>> firstDone = new TreeMap<>();
-    writes.forEach(
-        (key, all) -> {
-          TreeMap<Long, Long> done = new TreeMap<>();
-          all.forEach(write -> done.merge(write.version(), write.completed(), Math::min));
-          // a later version may have been acknowledged earlier
-          long soonest = Long.MAX_VALUE;
-          for (var entry : done.descendingMap().entrySet()) {
-            soonest = Math.min(soonest, entry.getValue());
-            entry.setValue(soonest);
-          }
-          firstDone.put(key, done);
-        });
+    writes.forEach((key, all) -> {
+      TreeMap<Long, Long> done = new TreeMap<>();
+      all.forEach(write -> done.merge(write.version(), write.completed(), Math::min));
+      // a later version may have been acknowledged earlier
+      long soonest = Long.MAX_VALUE;
+      for (var entry : done.descendingMap().entrySet()) {
+        soonest = Math.min(soonest, entry.getValue());
+        entry.setValue(soonest);
+      }
+      firstDone.put(key, done);
+    });
     List<Long> staleness = new ArrayList<>();
     for (Seen seen : reads) {
       var newer = firstDone.getOrDefault(seen.key(), new TreeMap<>()).higherEntry(seen.version());
@@ -64,14 +63,12 @@ final class CacheObserver {
    */
   List<String> staleAfterStrictWrites() {
     return reads.stream()
-        .filter(
-            seen ->
-                writes.getOrDefault(seen.key(), new ConcurrentLinkedQueue<>()).stream()
-                    .anyMatch(
-                        write ->
-                            write.strict()
-                                && write.version() > seen.version()
-                                && write.completed() < seen.invoked()))
+        .filter(seen ->
+            writes.getOrDefault(seen.key(), new ConcurrentLinkedQueue<>()).stream()
+                .anyMatch(write ->
+                    write.strict()
+                        && write.version() > seen.version()
+                        && write.completed() < seen.invoked()))
         .map(Seen::toString)
         .toList();
   }

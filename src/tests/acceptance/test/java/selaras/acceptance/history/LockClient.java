@@ -50,13 +50,9 @@ final class LockClient {
     Call call = new Call.Acquire(mode, nanos(leaseMillis), waitMillis > 0);
     return perform(resource, call, node -> api.post(node, "/lock", json))
         .filter(answer -> answer.status() == 200)
-        .map(
-            answer ->
-                new Lock(
-                    resource,
-                    answer.string("lock_id"),
-                    answer.number("fencing_token"),
-                    leaseMillis));
+        .map(answer ->
+            new Lock(
+                resource, answer.string("lock_id"), answer.number("fencing_token"), leaseMillis));
   }
 
   /**

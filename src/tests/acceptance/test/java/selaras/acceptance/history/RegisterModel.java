@@ -43,12 +43,11 @@ final class RegisterModel implements Model<RegisterState> {
         ? List.of()
         : IntStream.range(0, unknown.size())
             .filter(number -> !state.assumed().get(number) && writes(number, read.value()))
-            .mapToObj(
-                number ->
-                    state
-                        .notBefore(unknown.get(number).invoked())
-                        .assuming(number)
-                        .with(read.version(), read.value()))
+            .mapToObj(number ->
+                state
+                    .notBefore(unknown.get(number).invoked())
+                    .assuming(number)
+                    .with(read.version(), read.value()))
             .toList();
   }
 

@@ -23,12 +23,10 @@ final class SimulatedHistoryTest {
   @Test
   void check_rightLock_explainedWhateverTheSeed() {
     Seeds.fresh(RUNS)
-        .forEach(
-            seed -> {
-              Verdict verdict =
-                  Linearizability.check(new Simulation(seed, Flaw.NONE, SECONDS).run());
-              assertThat(verdict).isInstanceOf(Verdict.Linearizable.class);
-            });
+        .forEach(seed -> {
+          Verdict verdict = Linearizability.check(new Simulation(seed, Flaw.NONE, SECONDS).run());
+          assertThat(verdict).isInstanceOf(Verdict.Linearizable.class);
+        });
   }
 
   @ParameterizedTest

@@ -73,12 +73,11 @@ final class JoinLedger {
 
   /** To be called once all calls have had their answers. What is missing has its own violation. */
   synchronized void check() {
-    all.forEach(
-        (join, facts) -> {
-          if (facts.message != null) {
-            jobs.outcome(join).ifPresent(outcome -> check(join, facts, outcome));
-          }
-        });
+    all.forEach((join, facts) -> {
+      if (facts.message != null) {
+        jobs.outcome(join).ifPresent(outcome -> check(join, facts, outcome));
+      }
+    });
   }
 
   private void check(Name join, Facts facts, Outcome outcome) {

@@ -77,23 +77,20 @@ abstract class OutboxCases {
   void onlyCommittedMessages_areSent() throws SQLException {
     String large = "\u0000😀".repeat(50_000);
     one.selaras.topic("news").subscribe("copies");
-    assertThatThrownBy(
-            () ->
-                one.commit(
-                    it -> {
-                      it.send("q", "rolled back");
-                      throw new ArithmeticException();
-                    }))
+    assertThatThrownBy(() ->
+            one.commit(it -> {
+              it.send("q", "rolled back");
+              throw new ArithmeticException();
+            }))
         .isInstanceOf(ArithmeticException.class);
-    one.transactions.call(
-        connection -> {
-          one.outbox.send("q", "before");
-          var savepoint = connection.setSavepoint();
-          one.outbox.send("q", "undone");
-          connection.rollback(savepoint);
-          one.outbox.publish("news", "published");
-          return one.outbox.submit("q", large);
-        });
+    one.transactions.call(connection -> {
+      one.outbox.send("q", "before");
+      var savepoint = connection.setSavepoint();
+      one.outbox.send("q", "undone");
+      connection.rollback(savepoint);
+      one.outbox.publish("news", "published");
+      return one.outbox.submit("q", large);
+    });
 
     awaitRows(0);
     assertThat(messages("q")).containsExactly("before", large);
@@ -118,12 +115,11 @@ abstract class OutboxCases {
   @Test
   void openTransaction_blocksNobody_andIsNotSkipped() {
     other = new OutboxInstance(url(), cluster);
-    other.commit(
-        slow -> {
-          slow.send("q", "late");
-          one.commit(it -> numbers(40).forEach(number -> it.send("q", number)));
-          awaitRows(0);
-        });
+    other.commit(slow -> {
+      slow.send("q", "late");
+      one.commit(it -> numbers(40).forEach(number -> it.send("q", number)));
+      awaitRows(0);
+    });
 
     awaitRows(0);
     assertThat(messages("q")).hasSize(41).endsWith("late");
@@ -160,12 +156,11 @@ abstract class OutboxCases {
   @Test
   void refusedRowInABatchOfOneKey_isNotOvertaken() {
     cluster.defineQueue("q", "{\"message_max_bytes\":2048}");
-    one.commit(
-        it -> {
-          numbers(20).forEach(number -> it.send("q", number, ANN));
-          it.send("q", "x".repeat(3000), ANN);
-          numbers(20).forEach(number -> it.send("q", "behind", ANN));
-        });
+    one.commit(it -> {
+      numbers(20).forEach(number -> it.send("q", number, ANN));
+      it.send("q", "x".repeat(3000), ANN);
+      numbers(20).forEach(number -> it.send("q", "behind", ANN));
+    });
 
     await(() -> one.outbox.status().refused() == 1);
     awaitRows(21);
@@ -182,15 +177,14 @@ abstract class OutboxCases {
         it -> one.outbox.send("q", it, key.isEmpty() ? plain : plain.withKey(key.formatted(it)));
     List<String> rows = numbers(1600);
     List<String> bobs = numbers(5).stream().map(it -> "bob " + it).toList();
-    commitAged(
-        it -> {
-          rows.subList(0, 1200).forEach(bulk);
-          it.send("q", "before urgent", ANN);
-          it.send("q", "urgent", ANN.withPriority(9));
-          it.send("q", "urgent without a key", plain.withPriority(9));
-          rows.subList(1200, 1600).forEach(bulk);
-          bobs.forEach(text -> it.send("q", text, bob));
-        });
+    commitAged(it -> {
+      rows.subList(0, 1200).forEach(bulk);
+      it.send("q", "before urgent", ANN);
+      it.send("q", "urgent", ANN.withPriority(9));
+      it.send("q", "urgent without a key", plain.withPriority(9));
+      rows.subList(1200, 1600).forEach(bulk);
+      bobs.forEach(text -> it.send("q", text, bob));
+    });
 
     awaitRows(0);
     List<String> stored = stored();
@@ -207,12 +201,11 @@ abstract class OutboxCases {
 
   @Test
   void fewLargeRows_delayNoUrgentOne() throws SQLException {
-    commitAged(
-        it -> {
-          numbers(6).forEach(number -> it.send("q", "x".repeat(200_000) + number));
-          numbers(6).forEach(number -> it.send("q", "y".repeat(200_000) + number));
-          it.send("q", "urgent", SendOptions.defaults().withPriority(9));
-        });
+    commitAged(it -> {
+      numbers(6).forEach(number -> it.send("q", "x".repeat(200_000) + number));
+      numbers(6).forEach(number -> it.send("q", "y".repeat(200_000) + number));
+      it.send("q", "urgent", SendOptions.defaults().withPriority(9));
+    });
 
     awaitRows(0);
     assertThat(stored().indexOf("urgent")).isBetween(0, 6);
@@ -225,14 +218,13 @@ abstract class OutboxCases {
           call.payload().messages().forEach(it -> sent.add(it.content().json()));
           return passOn.get();
         };
-    one.transactions.call(
-        connection -> {
-          work.accept(one.outbox);
-          try (Statement statement = connection.createStatement()) {
-            return statement.execute(
-                "update selaras_outbox set created_at = created_at - interval '2' second");
-          }
-        });
+    one.transactions.call(connection -> {
+      work.accept(one.outbox);
+      try (Statement statement = connection.createStatement()) {
+        return statement.execute(
+            "update selaras_outbox set created_at = created_at - interval '2' second");
+      }
+    });
   }
 
   private List<String> stored() {
@@ -316,11 +308,10 @@ abstract class OutboxCases {
       tenant.createTables();
       var transactions = new JdbcTransactions(tenant);
       try (Outbox outbox = Outbox.start(one.selaras, admin, transactions)) {
-        await(
-            () -> {
-              assertDoesNotThrow(() -> transactions.call(any -> outbox.submit("q", "")));
-              return warnings.stream().anyMatch(it -> it.contains("its relay does not read"));
-            });
+        await(() -> {
+          assertDoesNotThrow(() -> transactions.call(any -> outbox.submit("q", "")));
+          return warnings.stream().anyMatch(it -> it.contains("its relay does not read"));
+        });
       }
     } finally {
       log.close();
@@ -362,12 +353,11 @@ abstract class OutboxCases {
   @Test
   void fullQueue_holdsUpOnlyItsOwnRows() {
     cluster.defineQueue("full", "{\"depth_max\":2}");
-    one.commit(
-        it -> {
-          numbers(300).forEach(number -> it.send("full", number, ANN));
-          it.send("a", "");
-          it.send("z", "");
-        });
+    one.commit(it -> {
+      numbers(300).forEach(number -> it.send("full", number, ANN));
+      it.send("a", "");
+      it.send("z", "");
+    });
     awaitRows(298);
     assertThat(one.outbox.status().isStuck()).isFalse();
     sql.update("update selaras_outbox set created_at = created_at - interval '2' hour");
@@ -392,13 +382,12 @@ abstract class OutboxCases {
             call.payload().text().contains("no space")
                 ? respond(429, "{\"title\":\"queue full\"}")
                 : passOn.get();
-    one.commit(
-        it -> {
-          it.send("q", "no space", ANN);
-          numbers(300).forEach(number -> it.send("q", "no space " + number));
-          numbers(300).forEach(number -> it.send("q", number, ANN));
-          it.send("q", "free", ANN.withKey("bob"));
-        });
+    one.commit(it -> {
+      it.send("q", "no space", ANN);
+      numbers(300).forEach(number -> it.send("q", "no space " + number));
+      numbers(300).forEach(number -> it.send("q", number, ANN));
+      it.send("q", "free", ANN.withKey("bob"));
+    });
     awaitRows(601);
     one.commit(it -> it.send("q", "later"));
     awaitRows(601);
@@ -443,13 +432,12 @@ abstract class OutboxCases {
             call.payload().text().contains("poison")
                 ? respond(413, "{\"title\":\"too large\"}")
                 : passOn.get();
-    one.commit(
-        it -> {
-          it.submit("q", "poison", ANN.forJob("job"));
-          it.send("q", "held", ANN);
-          it.send("q", "poison without a key");
-          it.send("q", "free", ANN.withKey("Ann"));
-        });
+    one.commit(it -> {
+      it.submit("q", "poison", ANN.forJob("job"));
+      it.send("q", "held", ANN);
+      it.send("q", "poison without a key");
+      it.send("q", "free", ANN.withKey("Ann"));
+    });
     await(() -> one.outbox.status().refused() == 2);
     one.commit(it -> it.send("q", "later"));
     awaitRows(3);
@@ -466,17 +454,16 @@ abstract class OutboxCases {
 
   @Test
   void oldRows_loseTheirDelay_andUnreadableOnesAreRefused() throws SQLException {
-    one.transactions.call(
-        connection -> {
-          one.outbox.send("q", "", SendOptions.defaults().withDedupId("broken"));
-          one.outbox.send("q", "due", ANN.withDelay(Duration.ofHours(1)));
-          one.outbox.send("later", "", ANN.withDelay(Duration.ofHours(3)));
-          try (Statement statement = connection.createStatement()) {
-            statement.execute("update selaras_outbox set entry = '{' where message_id = 'broken'");
-            return statement.execute(
-                "update selaras_outbox set created_at = created_at - interval '2' hour");
-          }
-        });
+    one.transactions.call(connection -> {
+      one.outbox.send("q", "", SendOptions.defaults().withDedupId("broken"));
+      one.outbox.send("q", "due", ANN.withDelay(Duration.ofHours(1)));
+      one.outbox.send("later", "", ANN.withDelay(Duration.ofHours(3)));
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("update selaras_outbox set entry = '{' where message_id = 'broken'");
+        return statement.execute(
+            "update selaras_outbox set created_at = created_at - interval '2' hour");
+      }
+    });
 
     awaitRows(1);
     await(() -> one.outbox.status().refused() == 1);
@@ -512,9 +499,8 @@ abstract class OutboxCases {
     other.hook = one.hook;
     one.selaras.work("q", 1, Integer.class, (number, job) -> number * 2);
     var early =
-        one.transactions.call(
-            any ->
-                one.outbox.submit("q", 21, JobOptions.id("job")).resultAsync(Integer.class, BOUND));
+        one.transactions.call(any ->
+            one.outbox.submit("q", 21, JobOptions.id("job")).resultAsync(Integer.class, BOUND));
     JobHandle elsewhere = other.selaras.job("q", "job");
 
     assertThat(elsewhere.status().state()).isEqualTo(JobInfo.State.WAITING);

@@ -48,11 +48,10 @@ final class OutboxInstance implements AutoCloseable {
 
   void commit(Consumer<Outbox> work) {
     try {
-      transactions.call(
-          connection -> {
-            work.accept(outbox);
-            return null;
-          });
+      transactions.call(connection -> {
+        work.accept(outbox);
+        return null;
+      });
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

@@ -17,11 +17,10 @@ import selaras.testing.Directories;
 abstract class OutboxServerCases extends OutboxCases {
   @Test
   void script_doesNotWaitForAnOpenTransaction() {
-    one.commit(
-        it -> {
-          it.send("q", "open");
-          assertThat(CompletableFuture.runAsync(admin::createTables)).succeedsWithin(BOUND);
-        });
+    one.commit(it -> {
+      it.send("q", "open");
+      assertThat(CompletableFuture.runAsync(admin::createTables)).succeedsWithin(BOUND);
+    });
   }
 
   @Test
@@ -30,13 +29,12 @@ abstract class OutboxServerCases extends OutboxCases {
     try (var strict = new OutboxDatabase(url(), 1)) {
       strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
       one.commit(it -> it.send("q", "committed"));
-      one.commit(
-          it -> {
-            it.send("q", "open");
-            Outbox relay = Outbox.start(one.selaras, strict, one.transactions);
-            awaitRows(0);
-            relay.close();
-          });
+      one.commit(it -> {
+        it.send("q", "open");
+        Outbox relay = Outbox.start(one.selaras, strict, one.transactions);
+        awaitRows(0);
+        relay.close();
+      });
     }
     assertThat(messages("q")).containsExactly("committed");
   }

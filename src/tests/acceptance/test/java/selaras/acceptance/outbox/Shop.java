@@ -69,15 +69,14 @@ public final class Shop {
         };
     JdbcTemplate sql = new JdbcTemplate(database);
     new TransactionTemplate(new DataSourceTransactionManager(database))
-        .executeWithoutResult(
-            status -> {
-              sql.update("insert into orders values (?)", id);
-              outbox.submit(
-                  queue,
-                  new Order(id, "x".repeat(10_000)),
-                  SendOptions.defaults().withKey("ann").forJob());
-              sql.queryForList("select 'commit', ?", id);
-            });
+        .executeWithoutResult(status -> {
+          sql.update("insert into orders values (?)", id);
+          outbox.submit(
+              queue,
+              new Order(id, "x".repeat(10_000)),
+              SendOptions.defaults().withKey("ann").forJob());
+          sql.queryForList("select 'commit', ?", id);
+        });
     System.out.println("committed " + line);
   }
 }

@@ -153,11 +153,10 @@ final class InnocentQueueIT {
     int count = REDIS_BYTES * 5 / 4 / 10_000;
 
     endure(
-        List.of(
-            () -> {
-              int sent = poisoned.send(count, 10_000, n -> ",\"key\":\"" + n + "\"");
-              assertThat(poisoned.fail(count, BadQueue.REJECT)).isEqualTo(sent).isEqualTo(count);
-            }));
+        List.of(() -> {
+          int sent = poisoned.send(count, 10_000, n -> ",\"key\":\"" + n + "\"");
+          assertThat(poisoned.fail(count, BadQueue.REJECT)).isEqualTo(sent).isEqualTo(count);
+        }));
   }
 
   @Test
@@ -249,15 +248,13 @@ final class InnocentQueueIT {
     BadQueue deep = bad("deep", "{}");
 
     endure(
-        List.of(
-            () -> {
-              hoarder.leaveFences(100);
-              assertThat(hoarder.fillCache().text()).contains("quota for the cache");
-              assertThat(hoarder.fillSchedules().problem(429).text())
-                  .contains("quota for schedules");
-              assertThat(hoarder.fillTopic("stalled").problem(429).text()).contains("memory_share");
-              assertThat(deep.send(2_000, 1_000, any -> "")).isEqualTo(2_000);
-            }));
+        List.of(() -> {
+          hoarder.leaveFences(100);
+          assertThat(hoarder.fillCache().text()).contains("quota for the cache");
+          assertThat(hoarder.fillSchedules().problem(429).text()).contains("quota for schedules");
+          assertThat(hoarder.fillTopic("stalled").problem(429).text()).contains("memory_share");
+          assertThat(deep.send(2_000, 1_000, any -> "")).isEqualTo(2_000);
+        }));
 
     Eventually.holds(
         () -> "nine tenths are explained: " + api.get(1, "/status/memory").text(),

@@ -40,15 +40,13 @@ final class Chart {
 
   void printSummary() {
     printRow("fault", Stream.of("survived", "median ms", "longest ms"));
-    millis.forEach(
-        (sickness, times) -> {
-          Collections.sort(times);
-          printRow(sickness, Stream.of(times.size(), times.get(times.size() / 2), times.getLast()));
-        });
+    millis.forEach((sickness, times) -> {
+      Collections.sort(times);
+      printRow(sickness, Stream.of(times.size(), times.get(times.size() / 2), times.getLast()));
+    });
     printRow("damaged file", Stream.of(Harm.values()));
-    harms.forEach(
-        (file, done) ->
-            printRow(file, Stream.of(Harm.values()).map(it -> Collections.frequency(done, it))));
+    harms.forEach((file, done) ->
+        printRow(file, Stream.of(Harm.values()).map(it -> Collections.frequency(done, it))));
     System.out.println(count + " faults survived");
   }
 

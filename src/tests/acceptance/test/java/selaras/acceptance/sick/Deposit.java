@@ -61,10 +61,9 @@ final class Deposit {
     writeFenced(client, marker, highestToken()).ok();
     finishJob(client);
     var messages = Json.createArrayBuilder();
-    bodies.forEach(
-        it ->
-            messages.add(
-                Json.createObjectBuilder().add("message", it).add("ttl_ms", 7 * 24 * HOUR_MILLIS)));
+    bodies.forEach(it ->
+        messages.add(
+            Json.createObjectBuilder().add("message", it).add("ttl_ms", 7 * 24 * HOUR_MILLIS)));
     Answer sent =
         client.post("/queue/produce/" + queue, request(Map.of("messages", messages.build())));
     assertThat(sent.ok().flag("success")).as(sent.text()).isTrue();
@@ -87,15 +86,14 @@ final class Deposit {
 
   /** Checks everything but the messages, and can be repeated. */
   void verify(PersistentClient client) {
-    tokens.forEach(
-        (resource, token) -> {
-          Answer lock = client.get("/lock/" + resource).ok();
-          assertThat(
-                  objects(lock, "holders").stream()
-                      .map(it -> it.getString("holder_id") + " " + it.get("fencing_token")))
-              .as("holder and token of lock %s", resource)
-              .containsExactly(marker + " " + token);
-        });
+    tokens.forEach((resource, token) -> {
+      Answer lock = client.get("/lock/" + resource).ok();
+      assertThat(
+              objects(lock, "holders").stream()
+                  .map(it -> it.getString("holder_id") + " " + it.get("fencing_token")))
+          .as("holder and token of lock %s", resource)
+          .containsExactly(marker + " " + token);
+    });
     assertThat(lock(client, "" + UUID.randomUUID(), "next", 1_000).ok().number("fencing_token"))
         .as("the next fencing token")
         .isGreaterThan(highestToken());

@@ -87,10 +87,8 @@ record Health(Api api, List<Host> hosts, int firstRedisPort) {
             .toList();
     return voters.equals(List.of("master", "replica", "replica"))
         && hosts.stream()
-            .allMatch(
-                it ->
-                    isReady(it)
-                        && status(it).getInt("applied_index") >= before.getInt("commit_index"));
+            .allMatch(it ->
+                isReady(it) && status(it).getInt("applied_index") >= before.getInt("commit_index"));
   }
 
   private static Stream<JsonObject> servers(JsonObject status) {

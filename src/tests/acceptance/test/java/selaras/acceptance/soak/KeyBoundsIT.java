@@ -180,7 +180,8 @@ final class KeyBoundsIT {
         for _, key in ipairs(redis.call('KEYS', ARGV[1])) do
           bytes = bytes + (redis.call('MEMORY', 'USAGE', key, 'SAMPLES', '0') or 0)
         end
-        return bytes""";
+        return bytes\
+        """;
     long total = 0;
     for (String kind : bound.kinds("keys")) {
       long bytes =

@@ -55,9 +55,8 @@ class KeyInventoryTest {
     List<String> keys = new ArrayList<>(endings.values());
     endings.put("prefix", "");
     String lua = String.join("\n", sources(".lua")).replace("':' .. kind .. ':'", "':kind:'");
-    endings.forEach(
-        (name, ending) ->
-            find("\\bp\\." + name + " \\.\\. '(.+?)'", lua).forEach(it -> keys.add(ending + it)));
+    endings.forEach((name, ending) ->
+        find("\\bp\\." + name + " \\.\\. '(.+?)'", lua).forEach(it -> keys.add(ending + it)));
 
     assertListed(keys.stream().map(it -> PARTITION + it).toList());
   }

@@ -42,13 +42,12 @@ final class SdkProgram implements Program {
   @Override
   public void send(String queue, String sender, String message) {
     String url = url(queue);
-    sqs.sendMessage(
-        to -> {
-          to.queueUrl(url).messageBody(message);
-          if (queue.endsWith(".fifo")) {
-            to.messageGroupId(sender).messageDeduplicationId(message.replace(' ', '-'));
-          }
-        });
+    sqs.sendMessage(to -> {
+      to.queueUrl(url).messageBody(message);
+      if (queue.endsWith(".fifo")) {
+        to.messageGroupId(sender).messageDeduplicationId(message.replace(' ', '-'));
+      }
+    });
   }
 
   private void receive(String queue) {
@@ -56,9 +55,8 @@ final class SdkProgram implements Program {
       try {
         String url = url(queue);
         for (Message message :
-            sqs.receiveMessage(
-                    from ->
-                        from.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(WAIT_SECONDS))
+            sqs.receiveMessage(from ->
+                    from.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(WAIT_SECONDS))
                 .messages()) {
           journal.received(queue, message.body());
           sqs.deleteMessage(of -> of.queueUrl(url).receiptHandle(message.receiptHandle()));

@@ -59,13 +59,12 @@ final class SpringProgram implements Program {
 
   @Override
   public void send(String queue, String sender, String message) {
-    template.send(
-        to -> {
-          to.queue(queue).payload(message);
-          if (queue.endsWith(".fifo")) {
-            to.messageGroupId(sender).messageDeduplicationId(message.replace(' ', '-'));
-          }
-        });
+    template.send(to -> {
+      to.queue(queue).payload(message);
+      if (queue.endsWith(".fifo")) {
+        to.messageGroupId(sender).messageDeduplicationId(message.replace(' ', '-'));
+      }
+    });
   }
 
   @Override

@@ -29,11 +29,10 @@ public class HeldCommits extends HttpServlet {
       throws ServletException {
     String gate = request.getQueryString();
     try {
-      notes.inTransaction(
-          () -> {
-            CommitGate.around(gate.substring(0, gate.indexOf('.')), () -> write(gate));
-            return null;
-          });
+      notes.inTransaction(() -> {
+        CommitGate.around(gate.substring(0, gate.indexOf('.')), () -> write(gate));
+        return null;
+      });
     } catch (Exception e) {
       throw new ServletException(e);
     }

@@ -59,9 +59,8 @@ abstract class ChangingRightsCalls {
     String form = "Action=ReceiveMessage&QueueUrl=wait-sqs&WaitTimeSeconds=14";
     var refused =
         List.of(
-            begun(
-                () ->
-                    wanda.post(1, "/queue/produce/wait-full", "{\"message\":2,\"wait_ms\":14000}")),
+            begun(() ->
+                wanda.post(1, "/queue/produce/wait-full", "{\"message\":2,\"wait_ms\":14000}")),
             begun(() -> wanda.get(1, "/queue/consume/wait-poll?wait_ms=14000")),
             begun(() -> wanda.send("POST", 1, "/", "application/x-www-form-urlencoded", form)),
             begun(() -> wanda.post(1, "/lock", lock("wait-lock", ",\"wait_ms\":14000"))));

@@ -24,18 +24,15 @@ record DocumentedCall(String method, String path, Role role) {
   static List<DocumentedCall> all() {
     List<DocumentedCall> calls = new ArrayList<>();
     paths()
-        .forEach(
-            (path, item) ->
-                item.forEach(
-                    (method, operation) -> {
-                      if (operation instanceof Map<?, ?> members
-                          && members.get("description") instanceof String text
-                          && text.startsWith(BEFORE_ROLE)) {
-                        String role = text.substring(BEFORE_ROLE.length(), text.indexOf('.'));
-                        calls.add(
-                            new DocumentedCall(upper(method), path, Role.valueOf(upper(role))));
-                      }
-                    }));
+        .forEach((path, item) ->
+            item.forEach((method, operation) -> {
+              if (operation instanceof Map<?, ?> members
+                  && members.get("description") instanceof String text
+                  && text.startsWith(BEFORE_ROLE)) {
+                String role = text.substring(BEFORE_ROLE.length(), text.indexOf('.'));
+                calls.add(new DocumentedCall(upper(method), path, Role.valueOf(upper(role))));
+              }
+            }));
     return calls;
   }
 

@@ -73,13 +73,12 @@ abstract class EveryOperationCalls {
 
   private void prepare() {
     List<String> lines = new ArrayList<>();
-    RIGHTS.forEach(
-        (kind, rights) -> {
-          for (String right : rights) {
-            String names = kind + "s " + start(kind, right) + "*, all-*";
-            lines.add(right.replace("+", " and ") + " " + names);
-          }
-        });
+    RIGHTS.forEach((kind, rights) -> {
+      for (String right : rights) {
+        String names = kind + "s " + start(kind, right) + "*, all-*";
+        lines.add(right.replace("+", " and ") + " " + names);
+      }
+    });
     tester = node.limit("tester", lines.toArray(String[]::new));
     rival =
         node.limit(

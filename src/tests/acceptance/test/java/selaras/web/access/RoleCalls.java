@@ -76,17 +76,16 @@ abstract class RoleCalls extends GuardedCalls {
   void anyOperation_byALesserRole_isRefused() {
     Api guest = node.api().as(node.issuer().token("gus", "guests"));
     operations()
-        .forEach(
-            operation -> {
-              call(guest, operation, 403);
-              if (operation.role() != Role.READER) {
-                assertThat(call(ann, operation, 403).header("WWW-Authenticate"))
-                    .contains("insufficient_scope");
-              }
-              if (operation.role() == Role.OPERATOR) {
-                call(alice, operation, 403);
-              }
-            });
+        .forEach(operation -> {
+          call(guest, operation, 403);
+          if (operation.role() != Role.READER) {
+            assertThat(call(ann, operation, 403).header("WWW-Authenticate"))
+                .contains("insufficient_scope");
+          }
+          if (operation.role() == Role.OPERATOR) {
+            call(alice, operation, 403);
+          }
+        });
     guest.get(1, "/metrics").problem(403);
   }
 
@@ -118,7 +117,8 @@ abstract class RoleCalls extends GuardedCalls {
             const response = send('GET', '/status');
             sessionStorage.setItem('selaras.token', valid);
             return response;
-          }).then((response) => response.status)""";
+          }).then((response) => response.status)\
+          """;
       assertThat(browser.value(callThatOutlivesItsToken)).isEqualTo(200L);
 
       browser.open(page);

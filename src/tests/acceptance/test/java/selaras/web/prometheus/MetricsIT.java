@@ -33,13 +33,12 @@ final class MetricsIT {
     assertThat(scrape.types()).hasSizeGreaterThan(40);
     scrape
         .types()
-        .forEach(
-            (family, type) -> {
-              assertThat(family).matches("[a-z][a-z0-9_]*").doesNotContain("_ms", "millis");
-              assertThat(scrape.help().get(family)).as(family).isNotBlank().endsWith(".");
-              assertThat(family.endsWith("_total")).as(family).isEqualTo(type.equals("counter"));
-              assertThat(type).as(family).isIn("counter", "gauge", "histogram", "summary");
-            });
+        .forEach((family, type) -> {
+          assertThat(family).matches("[a-z][a-z0-9_]*").doesNotContain("_ms", "millis");
+          assertThat(scrape.help().get(family)).as(family).isNotBlank().endsWith(".");
+          assertThat(family.endsWith("_total")).as(family).isEqualTo(type.equals("counter"));
+          assertThat(type).as(family).isIn("counter", "gauge", "histogram", "summary");
+        });
   }
 
   @Test

@@ -301,11 +301,10 @@ final class MessagesIT {
         "{'message':'%s','key':'%d','delay_ms':" + (state.equals("ready") ? 0 : 600_000) + "}";
     List<String> sent =
         IntStream.range(0, 25)
-            .mapToObj(
-                i ->
-                    post("produce", body.formatted("x".repeat(i % 2 * 200_000), i))
-                        .ok()
-                        .string("message_id"))
+            .mapToObj(i ->
+                post("produce", body.formatted("x".repeat(i % 2 * 200_000), i))
+                    .ok()
+                    .string("message_id"))
             .toList();
 
     assertThat(allPages(state, 4)).containsExactlyInAnyOrderElementsOf(sent);

@@ -37,11 +37,10 @@ final class QueueControlsIT {
             "{'key_rate_window_ms':5}", "key_rate_window_ms",
             "{'key_in_flight_max':0}", "key_in_flight_max",
             "{'key_turns':'yes'}", "key_turns")
-        .forEach(
-            (body, member) -> {
-              assertThat(put(body).problem(400).string("member")).isEqualTo(member);
-              assertThat(post("pace", body).problem(400).string("member")).isEqualTo(member);
-            });
+        .forEach((body, member) -> {
+          assertThat(put(body).problem(400).string("member")).isEqualTo(member);
+          assertThat(post("pace", body).problem(400).string("member")).isEqualTo(member);
+        });
   }
 
   @Test

@@ -43,10 +43,9 @@ final class QueuePolicyIT {
             "{'retry_jitter_percent':101}", "retry_jitter_percent",
             "{'depth_max_bytes':-1}", "depth_max_bytes",
             "{'single_active_consumer':true,'partitions':2}", "single_active_consumer")
-        .forEach(
-            (body, member) ->
-                assertThat(put("/queue/" + queue, body).problem(400).string("member"))
-                    .isEqualTo(member));
+        .forEach((body, member) ->
+            assertThat(put("/queue/" + queue, body).problem(400).string("member"))
+                .isEqualTo(member));
   }
 
   @Test

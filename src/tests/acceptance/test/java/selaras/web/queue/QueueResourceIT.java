@@ -470,10 +470,11 @@ class QueueResourceIT {
   void properties_ofEachType_comeBackAsTheyWereSent() {
     String properties =
         """
-      {"country":"ID","rush":true,"amount":9007199254740993,"price":1.0,\
-      "n":{"type":"int","value":3},"f":{"type":"float","value":"NaN"},\
-      "d":{"type":"double","value":1.2345678E7},"x":{"type":"number","value":"1.50"},\
-      "photo":{"type":"binary","value":"AQI=","label":"png"}}""";
+        {"country":"ID","rush":true,"amount":9007199254740993,"price":1.0,\
+        "n":{"type":"int","value":3},"f":{"type":"float","value":"NaN"},\
+        "d":{"type":"double","value":1.2345678E7},"x":{"type":"number","value":"1.50"},\
+        "photo":{"type":"binary","value":"AQI=","label":"png"}}\
+        """;
     produce("1,\"properties\":" + properties);
 
     assertThat(api.get(1, "/queue/peek/" + queue).ok().text()).contains(properties);

@@ -51,10 +51,9 @@ final class ScheduleResourceIT {
             "'queue':'q','every_ms':1000,'properties':{'selaras_schedule':1}", "properties",
             "'queue':'q','topic':'t','every_ms':1000", "queue",
             "'topic':'t','every_ms':1000,'skip_while_open':true", "skip_while_open")
-        .forEach(
-            (members, member) ->
-                assertThat(put("{'message':1," + members + "}").problem(400).string("member"))
-                    .isEqualTo(member));
+        .forEach((members, member) ->
+            assertThat(put("{'message':1," + members + "}").problem(400).string("member"))
+                .isEqualTo(member));
     put("{'queue':'q','every_ms':1000,'message':'" + "x".repeat(70_000) + "'}").problem(413);
     Stream.of("pause", "resume", "run").forEach(verb -> post(verb).problem(404));
   }

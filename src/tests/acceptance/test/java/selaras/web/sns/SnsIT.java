@@ -94,13 +94,12 @@ final class SnsIT {
   }
 
   private static List<Message> poll(String url) {
-    return SQS.receiveMessage(
-            from ->
-                from.queueUrl(url)
-                    .waitTimeSeconds(1)
-                    .maxNumberOfMessages(10)
-                    .messageAttributeNames("All")
-                    .messageSystemAttributeNames(ALL))
+    return SQS.receiveMessage(from ->
+            from.queueUrl(url)
+                .waitTimeSeconds(1)
+                .maxNumberOfMessages(10)
+                .messageAttributeNames("All")
+                .messageSystemAttributeNames(ALL))
         .messages();
   }
 
@@ -152,15 +151,11 @@ final class SnsIT {
 
     IntStream.range(0, 12)
         .mapToObj(i -> Tag.builder().key("k" + i).value("v").build())
-        .map(
-            tag ->
-                Thread.startVirtualThread(
-                    () -> SNS.tagResource(on -> on.resourceArn(topic).tags(tag))))
+        .map(tag ->
+            Thread.startVirtualThread(() -> SNS.tagResource(on -> on.resourceArn(topic).tags(tag))))
         .toList()
-        .forEach(
-            thread ->
-                Eventually.holds(
-                    "the end of a call", Duration.ofSeconds(60), () -> !thread.isAlive()));
+        .forEach(thread ->
+            Eventually.holds("the end of a call", Duration.ofSeconds(60), () -> !thread.isAlive()));
 
     assertThat(SNS.listTagsForResource(of -> of.resourceArn(topic)).tags()).hasSize(12);
   }
@@ -175,11 +170,10 @@ final class SnsIT {
         .isEqualTo(subscription);
     assertThatThrownBy(() -> subscribe(topic, queue, RAW))
         .hasMessageContaining("Subscription already exists with different attributes");
-    SNS.setSubscriptionAttributes(
-        on ->
-            on.subscriptionArn(subscription)
-                .attributeName("RawMessageDelivery")
-                .attributeValue("true"));
+    SNS.setSubscriptionAttributes(on ->
+        on.subscriptionArn(subscription)
+            .attributeName("RawMessageDelivery")
+            .attributeValue("true"));
     assertThat(SNS.getSubscriptionAttributes(of -> of.subscriptionArn(subscription)).attributes())
         .containsEntry("Endpoint", arnOf(queue))
         .containsAllEntriesOf(RAW);
@@ -251,12 +245,11 @@ final class SnsIT {
             "MessageBody"));
 
     for (String pair : List.of("11", "12", "21", "22")) { // one group, so the last comes last
-      SNS.publish(
-          to ->
-              to.topicArn(topic)
-                  .messageGroupId("g")
-                  .messageAttributes(Map.of("n", attribute("Number", pair.substring(0, 1))))
-                  .message("{\"n\":%c,\"id\":%s}".formatted(pair.charAt(1), pair)));
+      SNS.publish(to ->
+          to.topicArn(topic)
+              .messageGroupId("g")
+              .messageAttributes(Map.of("n", attribute("Number", pair.substring(0, 1))))
+              .message("{\"n\":%c,\"id\":%s}".formatted(pair.charAt(1), pair)));
     }
 
     assertThat(receive(name + "-a", 2))
@@ -370,12 +363,11 @@ final class SnsIT {
     api.send("PUT", 1, path, "application/json", "{\"filter\":\"n = 1\"}").ok();
 
     api.post(1, "/topic/publish/" + name, "{\"message\":{\"a\":1},\"properties\":{\"n\":2}}").ok();
-    SNS.publish(
-        to ->
-            to.topicArn(topic)
-                .subject("S")
-                .message("m")
-                .messageAttributes(Map.of("n", attribute("Number", "1"))));
+    SNS.publish(to ->
+        to.topicArn(topic)
+            .subject("S")
+            .message("m")
+            .messageAttributes(Map.of("n", attribute("Number", "1"))));
 
     assertThat(envelope(receive(name + "-sns", 1).get(0)).get("Message").getAsString())
         .isEqualTo("{\"a\":1}");

@@ -77,11 +77,10 @@ final class SpringSnsIT {
 
   private void subscribe(SnsClient sns, String suffix, boolean isRaw) {
     String arn = sns.createTopic(to -> to.name(topic)).topicArn();
-    sns.subscribe(
-        to ->
-            to.topicArn(arn)
-                .protocol("sqs")
-                .endpoint("arn:aws:sqs:us-east-1:000000000000:" + topic + suffix)
-                .attributes(Map.of("RawMessageDelivery", Boolean.toString(isRaw))));
+    sns.subscribe(to ->
+        to.topicArn(arn)
+            .protocol("sqs")
+            .endpoint("arn:aws:sqs:us-east-1:000000000000:" + topic + suffix)
+            .attributes(Map.of("RawMessageDelivery", Boolean.toString(isRaw))));
   }
 }

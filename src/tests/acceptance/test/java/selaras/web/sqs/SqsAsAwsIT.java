@@ -225,10 +225,9 @@ final class SqsAsAwsIT {
     String url = create(Map.of());
     var value = MessageAttributeValue.builder().dataType("String").stringValue("v").build();
 
-    assertThatThrownBy(
-            () ->
-                SQS.sendMessage(
-                    to -> to.queueUrl(url).messageBody("x").messageAttributes(Map.of(name, value))))
+    assertThatThrownBy(() ->
+            SQS.sendMessage(
+                to -> to.queueUrl(url).messageBody("x").messageAttributes(Map.of(name, value))))
         .hasMessageContaining("attribute '" + name + "'");
   }
 
@@ -272,11 +271,10 @@ final class SqsAsAwsIT {
     String url = create(Map.of());
     var trace =
         MessageSystemAttributeValue.builder().dataType("String").stringValue("Root=1").build();
-    SQS.sendMessage(
-        to ->
-            to.queueUrl(url)
-                .messageBody("x")
-                .messageSystemAttributesWithStrings(Map.of("AWSTraceHeader", trace)));
+    SQS.sendMessage(to ->
+        to.queueUrl(url)
+            .messageBody("x")
+            .messageSystemAttributesWithStrings(Map.of("AWSTraceHeader", trace)));
 
     assertThat(api.get(1, "/queue/peek/" + nameOf(url)).text())
         .contains("\"message\":\"x\"", "\"AWS.TraceHeader\":\"Root=1\"");
@@ -285,11 +283,10 @@ final class SqsAsAwsIT {
   @Test
   void traceHeaderOfTheCall_becomesASystemAttribute() {
     String url = create(Map.of());
-    SQS.sendMessage(
-        to ->
-            to.queueUrl(url)
-                .messageBody("x")
-                .overrideConfiguration(call -> call.putHeader("X-Amzn-Trace-Id", "Root=1")));
+    SQS.sendMessage(to ->
+        to.queueUrl(url)
+            .messageBody("x")
+            .overrideConfiguration(call -> call.putHeader("X-Amzn-Trace-Id", "Root=1")));
 
     String path = "/000000000000/" + nameOf(url) + "?Action=ReceiveMessage";
     assertThat(api.get(1, path + "&AttributeName.1=All&MessageAttributeName.1=All").text())

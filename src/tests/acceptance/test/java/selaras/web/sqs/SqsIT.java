@@ -44,12 +44,11 @@ final class SqsIT {
   }
 
   private static List<Message> receive(String url) {
-    return SQS.receiveMessage(
-            from ->
-                from.queueUrl(url)
-                    .maxNumberOfMessages(10)
-                    .messageAttributeNames("All")
-                    .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
+    return SQS.receiveMessage(from ->
+            from.queueUrl(url)
+                .maxNumberOfMessages(10)
+                .messageAttributeNames("All")
+                .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
         .messages();
   }
 
@@ -125,13 +124,12 @@ final class SqsIT {
   void batch_eachEntryHasItsResult() {
     String url = create(Map.of(QueueAttributeName.MAXIMUM_MESSAGE_SIZE, "1024"));
     var result =
-        SQS.sendMessageBatch(
-            to ->
-                to.queueUrl(url)
-                    .entries(
-                        IntStream.range(0, 10)
-                            .mapToObj(i -> entry(i, i == 4 ? "x".repeat(1_025) : "m" + i))
-                            .toList()));
+        SQS.sendMessageBatch(to ->
+            to.queueUrl(url)
+                .entries(
+                    IntStream.range(0, 10)
+                        .mapToObj(i -> entry(i, i == 4 ? "x".repeat(1_025) : "m" + i))
+                        .toList()));
     assertThat(result.successful()).hasSize(9);
     assertThat(result.failed()).singleElement().matches(entry -> entry.id().equals("4"));
     assertThat(receive(url)).extracting(Message::body).hasSize(9).startsWith("m0", "m1");
@@ -155,12 +153,8 @@ final class SqsIT {
     String fifo = "sqs-" + UUID.randomUUID() + ".fifo";
     String url = SQS.createQueue(to -> to.queueName(fifo).attributes(attributes)).queueUrl();
     for (String group : List.of("a", "b")) {
-      SQS.sendMessage(
-          to ->
-              to.queueUrl(url)
-                  .messageBody(group)
-                  .messageGroupId(group)
-                  .messageDeduplicationId("once"));
+      SQS.sendMessage(to ->
+          to.queueUrl(url).messageBody(group).messageGroupId(group).messageDeduplicationId("once"));
     }
     return receive(url).stream().map(Message::body).toList();
   }

@@ -124,7 +124,8 @@ final class TrustedAuthoritiesIT {
     <Response><AssumeRoleWithWebIdentityResult><Credentials>
       <AccessKeyId>id</AccessKeyId><SecretAccessKey>secret</SecretAccessKey>
       <SessionToken>token-%d</SessionToken><Expiration>%s</Expiration>
-    </Credentials></AssumeRoleWithWebIdentityResult></Response>"""
+    </Credentials></AssumeRoleWithWebIdentityResult></Response>\
+    """
         .formatted(ISSUED_KEYS.incrementAndGet(), Instant.now().plusSeconds(2));
   }
 

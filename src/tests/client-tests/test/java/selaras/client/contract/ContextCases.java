@@ -146,10 +146,9 @@ interface ContextCases extends ContractCluster {
     ThreadLocal<Object> tenant = tenant("acme");
     two()
         .addInterceptor(
-            new Around(
-                delivery -> {
-                  throw new RejectException("wrapped", catchThrowable(delivery::proceed));
-                }));
+            new Around(delivery -> {
+              throw new RejectException("wrapped", catchThrowable(delivery::proceed));
+            }));
     String queue = name("logged");
     List<Object> logged = new CopyOnWriteArrayList<>();
     var log =

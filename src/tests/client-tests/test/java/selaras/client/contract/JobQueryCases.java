@@ -50,12 +50,11 @@ interface JobQueryCases extends ContractCluster {
   default void rerunAll_sendsNoCancelledFinalStep() {
     List<JoinHandle> joins =
         Stream.of("no ink", "no paper", "no toner")
-            .map(
-                text ->
-                    one()
-                        .join(
-                            JoinOptions.then(name("payouts"), text).withOnlyOnSuccess(),
-                            parts -> parts.submit(name("q"), text)))
+            .map(text ->
+                one()
+                    .join(
+                        JoinOptions.then(name("payouts"), text).withOnlyOnSuccess(),
+                        parts -> parts.submit(name("q"), text)))
             .toList();
     joins.get(0).lastStep().cancel();
     failOnce(name("q"));

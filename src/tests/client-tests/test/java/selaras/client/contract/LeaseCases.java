@@ -81,15 +81,14 @@ interface LeaseCases extends ContractCluster {
     Duration length = Duration.ofMillis(3_300); // must not end before the operator comes
     Selaras holder = connect(Options.defaults().withLease(length));
     try (LockWatch watch = new LockWatch(two(), name)) {
-      assertThatThrownBy(
-              () ->
-                  holder.withLock(
-                      name,
-                      WAIT,
-                      lock -> {
-                        revoke(name);
-                        Thread.sleep(WAIT);
-                      }))
+      assertThatThrownBy(() ->
+              holder.withLock(
+                  name,
+                  WAIT,
+                  lock -> {
+                    revoke(name);
+                    Thread.sleep(WAIT);
+                  }))
           .isInstanceOf(LockLostException.class);
       Eventually.holds("told", WAIT, () -> watch.count(Kind.LOST) == 1);
     }

@@ -58,9 +58,8 @@ interface RefusalCases extends ContractCluster {
             "key: must not be empty", () -> one().evict(""),
             "ttl: PT0S; ", () -> one().cached("a", Duration.ZERO, String.class, () -> "a"),
             "java.util.Optional cannot be converted", () -> one().send("q", Optional.of(1)));
-    calls.forEach(
-        (message, call) ->
-            assertThatIllegalArgumentException().isThrownBy(call).withMessageStartingWith(message));
+    calls.forEach((message, call) ->
+        assertThatIllegalArgumentException().isThrownBy(call).withMessageStartingWith(message));
   }
 
   /** These calls work in the background, and would be refused there again and again. */

@@ -97,12 +97,11 @@ interface UniqueJobCases extends ContractCluster {
 
   @Test
   default void uniqueJob_asANewPartOfAJoin_isRefused() {
-    assertThatThrownBy(
-            () ->
-                one()
-                    .join(
-                        JoinOptions.in(name("joins")),
-                        parts -> parts.submit(name("q"), "a", UNTIL_STARTED)))
+    assertThatThrownBy(() ->
+            one()
+                .join(
+                    JoinOptions.in(name("joins")),
+                    parts -> parts.submit(name("q"), "a", UNTIL_STARTED)))
         .hasMessageContaining("a join cannot submit a unique job");
   }
 }

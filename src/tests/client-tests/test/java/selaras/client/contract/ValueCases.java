@@ -105,10 +105,8 @@ interface ValueCases extends ContractCluster {
       assertThatThrownBy(lock::fence).isInstanceOf(IllegalStateException.class);
     }
     SendOptions plain = SendOptions.defaults();
-    assertThatThrownBy(
-            () ->
-                one()
-                    .sendAll(name("q"), List.of(1, 2), n -> plain.withFence(new LockFence("a", n))))
+    assertThatThrownBy(() ->
+            one().sendAll(name("q"), List.of(1, 2), n -> plain.withFence(new LockFence("a", n))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

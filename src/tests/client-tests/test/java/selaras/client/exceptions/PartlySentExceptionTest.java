@@ -17,7 +17,8 @@ import selaras.client.http.Answer;
 final class PartlySentExceptionTest {
   private static final String PROBLEM =
       """
-      {"type":"urn:selaras:problem:queue-full","title":"queue full","detail":"of 5","limit":5}""";
+      {"type":"urn:selaras:problem:queue-full","title":"queue full","detail":"of 5","limit":5}\
+      """;
 
   /** Servers serialize exceptions, for example those of remote beans. */
   @Test

@@ -68,11 +68,10 @@ final class HandlerThreadsTest {
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger begun = new AtomicInteger();
     for (int i = 0; i < 4; i++) {
-      threads.run(
-          () -> {
-            begun.incrementAndGet();
-            awaitIt(end);
-          });
+      threads.run(() -> {
+        begun.incrementAndGet();
+        awaitIt(end);
+      });
     }
     Eventually.holds("two run", WAIT, () -> begun.get() == 2);
     assertThat(threads.room(4)).isZero();

@@ -99,17 +99,16 @@ final class HttpTransportTest {
   /** Leaves idle connections in the pool, whose requests go to the given script from then on. */
   private void startWithDeadConnections(Script dead) throws IOException {
     CountDownLatch together = new CountDownLatch(IDLE);
-    start(
-        call -> {
-          call.body();
-          together.countDown();
-          together.await();
-          if (call.connection() <= deadUpTo) {
-            dead.run(call);
-          } else {
-            call.respond(200, SUCCESS);
-          }
-        });
+    start(call -> {
+      call.body();
+      together.countDown();
+      together.await();
+      if (call.connection() <= deadUpTo) {
+        dead.run(call);
+      } else {
+        call.respond(200, SUCCESS);
+      }
+    });
     Stream.generate(() -> post("/lock", POLL)).limit(IDLE).toList().forEach(it -> it.join());
     deadUpTo = server.accepted();
   }
@@ -154,11 +153,10 @@ final class HttpTransportTest {
   @Test
   void longWait_isReplacedBeforeItIsClosed() throws IOException {
     List<Integer> openAtRequest = new CopyOnWriteArrayList<>();
-    start(
-        call -> {
-          call.body();
-          openAtRequest.add(server.open());
-        });
+    start(call -> {
+      call.body();
+      openAtRequest.add(server.open());
+    });
     post("/lock", CallTimeouts.ofWait(WAIT));
     Eventually.holds("sent", WAIT, () -> openAtRequest.size() == 1);
     clock.addAndGet(Duration.ofSeconds(6).toNanos());
@@ -181,15 +179,14 @@ final class HttpTransportTest {
   }
 
   private void startIgnoringSilentPaths() throws IOException {
-    start(
-        call -> {
-          call.body();
-          if (!isSilent || !call.path().endsWith("/silent")) {
-            call.respond(200, SUCCESS);
-          } else {
-            ignored.add(call);
-          }
-        });
+    start(call -> {
+      call.body();
+      if (!isSilent || !call.path().endsWith("/silent")) {
+        call.respond(200, SUCCESS);
+      } else {
+        ignored.add(call);
+      }
+    });
   }
 
   private void startWithAllSlotsTaken() throws IOException {
@@ -286,17 +283,16 @@ final class HttpTransportTest {
     int waves = 10;
     Semaphore responses = new Semaphore(1, true);
     Map<String, CompletableFuture<Void>> turns = new ConcurrentHashMap<>(); // shared by retries
-    start(
-        call -> {
-          turns
-              .computeIfAbsent(
-                  call.path(),
-                  any ->
-                      CompletableFuture.runAsync(
-                          responses::acquireUninterruptibly, Thread::startVirtualThread))
-              .join();
-          call.answer(200, SUCCESS);
-        });
+    start(call -> {
+      turns
+          .computeIfAbsent(
+              call.path(),
+              any ->
+                  CompletableFuture.runAsync(
+                      responses::acquireUninterruptibly, Thread::startVirtualThread))
+          .join();
+      call.answer(200, SUCCESS);
+    });
     readCache(1).getFirst().join(); // finds out that there is no link
     List<CompletableFuture<Answer>> reads = readCache(waves * SLOTS);
     Semaphore ended = new Semaphore(0);
@@ -334,13 +330,12 @@ final class HttpTransportTest {
             "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\nid: 9\ndata: {}\n\n",
             events + "id: 1\r\ndata: {}\r\n\r\nid: 2\ndata: {",
             events + "id: 2\rdata: {}\r\r");
-    start(
-        call -> {
-          if (call.connection() <= responses.size()) {
-            call.write(responses.get(call.connection() - 1));
-            call.socket().close();
-          }
-        });
+    start(call -> {
+      if (call.connection() <= responses.size()) {
+        call.write(responses.get(call.connection() - 1));
+        call.socket().close();
+      }
+    });
     BlockingQueue<ServerEvent> received = new LinkedBlockingQueue<>();
     transport.follow(ApiCall.get(Target.of("/locks/events")), received::add);
     List<String> ids = List.of(received.take().id(), received.take().id());

@@ -472,14 +472,13 @@ final class WireClientTest {
     try (Socket far = new Socket("127.0.0.1", port)) {
       call.write(consent);
       Thread.ofVirtual()
-          .start(
-              () -> {
-                try {
-                  far.getInputStream().transferTo(call.socket().getOutputStream());
-                } catch (IOException ended) {
-                  // the other direction ends too
-                }
-              });
+          .start(() -> {
+            try {
+              far.getInputStream().transferTo(call.socket().getOutputStream());
+            } catch (IOException ended) {
+              // the other direction ends too
+            }
+          });
       call.in().transferTo(far.getOutputStream());
     }
   }

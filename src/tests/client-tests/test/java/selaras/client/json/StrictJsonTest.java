@@ -43,9 +43,8 @@ final class StrictJsonTest {
   @Test
   void samples_comeBackAsTheyWere() {
     Samples.all()
-        .forEach(
-            (name, value) ->
-                assertThat(copy(value)).as(name).usingRecursiveComparison().isEqualTo(value));
+        .forEach((name, value) ->
+            assertThat(copy(value)).as(name).usingRecursiveComparison().isEqualTo(value));
   }
 
   /** The values in the file were written by the first releases of the client. */
@@ -152,12 +151,10 @@ final class StrictJsonTest {
     assertThatThrownBy(() -> JSON.write(new Box("", Map.of("a", second))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(why)
-        .satisfies(
-            e ->
-                assertThat(
-                        why.equals("contains itself") || e.getMessage().startsWith("content.a[]"))
-                    .as(e.getMessage())
-                    .isTrue());
+        .satisfies(e ->
+            assertThat(why.equals("contains itself") || e.getMessage().startsWith("content.a[]"))
+                .as(e.getMessage())
+                .isTrue());
   }
 
   @Test

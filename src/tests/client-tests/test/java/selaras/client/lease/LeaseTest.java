@@ -88,10 +88,9 @@ final class LeaseTest {
 
   @Test
   void onLost_listenerFails_theOthersAreTold() {
-    lease.onLost(
-        why -> {
-          throw new IllegalStateException("as a test wants it");
-        });
+    lease.onLost(why -> {
+      throw new IllegalStateException("as a test wants it");
+    });
     lease.onLost(told::add);
     lease.lose(LossReason.REFUSED);
     assertThat(told).hasSize(1);

@@ -220,11 +220,10 @@ class CoherenceIT {
       var barrier = new CyclicBarrier(readers);
       List<Callable<ReadOutcome>> reads = new ArrayList<>();
       for (int i = 0; i < readers; i++) {
-        reads.add(
-            () -> {
-              barrier.await();
-              return two.get("a");
-            });
+        reads.add(() -> {
+          barrier.await();
+          return two.get("a");
+        });
       }
       for (var read : pool.invokeAll(reads)) {
         assertThat(read.get()).isInstanceOf(Found.class);

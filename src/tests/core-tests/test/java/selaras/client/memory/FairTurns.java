@@ -38,11 +38,10 @@ final class FairTurns implements DeliveryPace.Turns {
             .orElse(allowed.getFirst());
     overtakers.keySet().retainAll(firsts.keySet());
     overtakers.remove(next.key);
-    overtakers.forEach(
-        (waiting, keys) ->
-            assertThat(keys.add(next.key))
-                .as("%s has no second turn before %s", next.key, waiting)
-                .isTrue());
+    overtakers.forEach((waiting, keys) ->
+        assertThat(keys.add(next.key))
+            .as("%s has no second turn before %s", next.key, waiting)
+            .isTrue());
     return next;
   }
 

@@ -80,11 +80,10 @@ final class JoinSteps {
     private List<JobRecord> pickParts(Trial trial) {
       List<JobRecord> all =
           trial.model(partsQueue).jobs().all().stream()
-              .filter(
-                  it ->
-                      it.join().isEmpty()
-                          && !mayBeLastStep(it)
-                          && (pick % 3 == 0 || it.status().deliveries() > 0))
+              .filter(it ->
+                  it.join().isEmpty()
+                      && !mayBeLastStep(it)
+                      && (pick % 3 == 0 || it.status().deliveries() > 0))
               .toList();
       return IntStream.range(pick, pick + parts)
           .boxed()
@@ -100,12 +99,11 @@ final class JoinSteps {
       trial.catchUp();
       Trial.pick(trial.joins.all().filter(it -> it.job.isUnsuccessful()).toList(), pick)
           .filter(any -> trial.joins.mayRepair())
-          .ifPresent(
-              join ->
-                  trial
-                      .joins
-                      .read(join.name)
-                      .ifPresent(it -> RerunJob.onBothSides(trial, join.name, it)));
+          .ifPresent(join ->
+              trial
+                  .joins
+                  .read(join.name)
+                  .ifPresent(it -> RerunJob.onBothSides(trial, join.name, it)));
     }
   }
 
@@ -117,11 +115,10 @@ final class JoinSteps {
       trial
           .joins
           .open()
-          .ifPresent(
-              it -> {
-                it.cancel(EndCause.REQUESTED, trial.now());
-                trial.node().jobs.cancel(TrialJoins.nameOf(it.name));
-              });
+          .ifPresent(it -> {
+            it.cancel(EndCause.REQUESTED, trial.now());
+            trial.node().jobs.cancel(TrialJoins.nameOf(it.name));
+          });
       trial.forgetTurns();
     }
   }

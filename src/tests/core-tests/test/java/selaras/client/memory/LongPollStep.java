@@ -181,15 +181,14 @@ record LongPollStep(int queue, Ending ending, Draft first, Draft second) impleme
     @Override
     public CompletableFuture<LeaseOutcome> settle(String name, LeaseCommand command) {
       var answer = new CompletableFuture<LeaseOutcome>();
-      returns.add(
-          () -> {
-            assertThat(command).isInstanceOf(LeaseCommand.HandBack.class);
-            trial.leases.stream()
-                .filter(it -> it.receipt().toString().equals(command.receipt()))
-                .forEach(
-                    it -> new Settle(0, Verb.HAND_BACK, 0, "", Report.NONE).begin(trial, it).run());
-            answer.complete(LeaseOutcome.DONE);
-          });
+      returns.add(() -> {
+        assertThat(command).isInstanceOf(LeaseCommand.HandBack.class);
+        trial.leases.stream()
+            .filter(it -> it.receipt().toString().equals(command.receipt()))
+            .forEach(
+                it -> new Settle(0, Verb.HAND_BACK, 0, "", Report.NONE).begin(trial, it).run());
+        answer.complete(LeaseOutcome.DONE);
+      });
       return answer;
     }
 

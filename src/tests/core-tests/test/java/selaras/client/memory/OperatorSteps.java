@@ -173,9 +173,8 @@ final class OperatorSteps {
       List<Long> expected =
           trial.partsOf(queue).stream()
               .map(trial::model)
-              .flatMap(
-                  part ->
-                      part.redrive(it -> only.map(it::equals).orElse(true), trial.now()).stream())
+              .flatMap(part ->
+                  part.redrive(it -> only.map(it::equals).orElse(true), trial.now()).stream())
               .map(it -> it.sequence)
               .toList();
       Runnable call =
@@ -239,12 +238,11 @@ final class OperatorSteps {
               MessageState.WAITING,
               State.DEAD,
               MessageState.DEAD)
-          .forEach(
-              (state, listed) ->
-                  assertThat(list(trial, listed))
-                      .as("the messages that are %s", listed)
-                      .containsExactlyInAnyOrderElementsOf(
-                          inState(trial, state).map(Draft::shown).toList()));
+          .forEach((state, listed) ->
+              assertThat(list(trial, listed))
+                  .as("the messages that are %s", listed)
+                  .containsExactlyInAnyOrderElementsOf(
+                      inState(trial, state).map(Draft::shown).toList()));
       assertThat(trial.node().admin.deadLetters(trial.name(queue), "", 100))
           .map(it -> it.reason().name().toLowerCase(Locale.ROOT) + " " + it.error())
           .isEqualTo(inState(trial, State.DEAD).map(it -> it.reason + " " + it.error).toList());

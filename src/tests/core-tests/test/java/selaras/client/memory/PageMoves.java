@@ -40,11 +40,10 @@ record PageMoves(int budgetBytes, int pageMessages, boolean hasOldIndexes) imple
   static boolean mayCutBatch(Trial trial, int queue, boolean removesAtOnce) {
     return stopsAtPages(trial, removesAtOnce)
         && trial.model(queue).states().open().stream()
-            .noneMatch(
-                it ->
-                    it.isOfGroup()
-                        || it.expires < Long.MAX_VALUE
-                        || (it.deliveries > 0 && it.state != State.LEASED));
+            .noneMatch(it ->
+                it.isOfGroup()
+                    || it.expires < Long.MAX_VALUE
+                    || (it.deliveries > 0 && it.state != State.LEASED));
   }
 
   /** Brings in all texts before such a call for several messages, unless its batch may be cut. */

@@ -57,10 +57,9 @@ final class ProducerSteps {
       }
       if (command.requestId().isPresent()
           && outcomes.stream().allMatch(ProduceOutcome.Produced.class::isInstance)) {
-        trial.repeatable.add(
-            () ->
-                assertThat(Futures.await(trial.node().work.produce(trial.name(queue), command)))
-                    .isEqualTo(outcomes));
+        trial.repeatable.add(() ->
+            assertThat(Futures.await(trial.node().work.produce(trial.name(queue), command)))
+                .isEqualTo(outcomes));
       }
       if (drafts.stream().anyMatch(it -> !it.name().isEmpty())) {
         trial.forgetTurns();
@@ -188,18 +187,14 @@ final class ProducerSteps {
       var id = new TransactionId(Owner.NOBODY, word);
       List<TransactedMessage> messages =
           drafts.stream()
-              .map(
-                  it ->
-                      new TransactedMessage(
-                          queue < 0 ? HiddenQueue.of(trial.topic()) : trial.name(queue),
-                          it.forRedis()))
+              .map(it ->
+                  new TransactedMessage(
+                      queue < 0 ? HiddenQueue.of(trial.topic()) : trial.name(queue), it.forRedis()))
               .toList();
       List<TransactedReceipt> receipts =
           leases.stream()
-              .map(
-                  it ->
-                      new TransactedReceipt(
-                          trial.name(it.queue()), it.receipt(), report.result(it)))
+              .map(it ->
+                  new TransactedReceipt(trial.name(it.queue()), it.receipt(), report.result(it)))
               .toList();
       return () ->
           Futures.await(

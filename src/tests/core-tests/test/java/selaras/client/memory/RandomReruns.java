@@ -192,10 +192,9 @@ final class RandomReruns {
   private void cancel(JobName name) {
     if (node.reruns
         .cancel(name)
-        .filter(
-            it ->
-                it.state() == JobState.CANCELLED
-                    || (it.state() == JobState.FAILED && name.id().endsWith("then")))
+        .filter(it ->
+            it.state() == JobState.CANCELLED
+                || (it.state() == JobState.FAILED && name.id().endsWith("then")))
         .isPresent()) {
       rules.noteCancellation(inputs.get(name.id()));
       log.add("cancel " + name.id());
@@ -213,13 +212,12 @@ final class RandomReruns {
     var requestId = Optional.of("call-" + log.size());
     node.beginRerunAll(queue, requestId);
     clock.pass(1); // as a real clock does before the first job is rerun
-    rules.checkOneCall(
-        () -> {
-          for (int attempt = 0; attempt < 2; attempt++) {
-            log.add("rerun all " + queue);
-            node.rerunAll(queue, requestId, this::failAll);
-          }
-        });
+    rules.checkOneCall(() -> {
+      for (int attempt = 0; attempt < 2; attempt++) {
+        log.add("rerun all " + queue);
+        node.rerunAll(queue, requestId, this::failAll);
+      }
+    });
   }
 
   private void failAll() {

@@ -21,7 +21,8 @@ final class RedisClock {
         if life >= 0 then
           redis.call('PEXPIRE', key, string.format('%.0f', life + ARGV[3]))
         end
-      end""";
+      end\
+      """;
 
   private final Jedis redis;
   private long now = System.currentTimeMillis();

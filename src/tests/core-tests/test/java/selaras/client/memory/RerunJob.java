@@ -21,17 +21,16 @@ record RerunJob(int queue, int pick, boolean isFailed) implements Step {
             .filter(it -> !isFailed || it.status().state().equals("failed"))
             .toList();
     Trial.pick(jobs, pick)
-        .ifPresent(
-            it ->
-                onBothSides(
-                    trial,
-                    new JobKey(trial.modelName(queue), it.id),
-                    trial
-                        .node()
-                        .jobs
-                        .read(new JobName(trial.name(queue), it.id), false)
-                        .join()
-                        .orElseThrow()));
+        .ifPresent(it ->
+            onBothSides(
+                trial,
+                new JobKey(trial.modelName(queue), it.id),
+                trial
+                    .node()
+                    .jobs
+                    .read(new JobName(trial.name(queue), it.id), false)
+                    .join()
+                    .orElseThrow()));
   }
 
   static void onBothSides(Trial trial, JobKey inModel, Job inRedis) {

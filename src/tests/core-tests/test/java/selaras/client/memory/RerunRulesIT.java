@@ -33,11 +33,10 @@ final class RerunRulesIT {
           JobNode node = JobNode.on(server, memory, JobNode.HOUR)) {
         var clock = new RedisClock(redis);
         Seeds.fixedAndFresh(7, 1)
-            .forEach(
-                seed -> {
-                  assertThat(new RandomReruns(node, clock, seed).run()).isEmpty();
-                  redis.keys("selaras:q:{*/0}:*").forEach(redis::del);
-                });
+            .forEach(seed -> {
+              assertThat(new RandomReruns(node, clock, seed).run()).isEmpty();
+              redis.keys("selaras:q:{*/0}:*").forEach(redis::del);
+            });
       }
     }
   }

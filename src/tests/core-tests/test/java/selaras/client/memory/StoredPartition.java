@@ -55,7 +55,8 @@ final class StoredPartition {
         end
         all[#all + 1] = entries and string.sub(key, #ARGV[1] + 1) .. '\\2' .. table.concat(entries, '\\2')
       end
-      return table.concat(all, '\\3')""";
+      return table.concat(all, '\\3')\
+      """;
 
   private static final Pattern TERMS = Pattern.compile("!(\\d),(\\d*)!.*", Pattern.DOTALL);
   private static final int MAX_CHARS = 500;
@@ -290,14 +291,13 @@ final class StoredPartition {
   private void checkChains() {
     Set<String> chained = new HashSet<>();
     key("tails")
-        .forEach(
-            (key, tail) -> {
-              require(!key("next").containsKey(tail), "a chain ends with its tail");
-              for (String it = tail; it != null; it = leaders.get(it)) {
-                require(key("body").containsKey(it) && chained.add(it), "a chain has messages");
-                require(keyOf(it).equals(key), "a chain has one key");
-              }
-            });
+        .forEach((key, tail) -> {
+          require(!key("next").containsKey(tail), "a chain ends with its tail");
+          for (String it = tail; it != null; it = leaders.get(it)) {
+            require(key("body").containsKey(it) && chained.add(it), "a chain has messages");
+            require(keyOf(it).equals(key), "a chain has one key");
+          }
+        });
     require(chained.containsAll(leaders.keySet()), "each waiting message is in a chain");
     key("follows")
         .forEach((it, leader) -> require(leader.equals(leaders.get(it)), "follows mirrors next"));
@@ -324,26 +324,24 @@ final class StoredPartition {
 
   private void checkNames() {
     key("names")
-        .forEach(
-            (field, value) -> {
-              require(field.equals(key("names").get(value)), "names are stored both ways");
-              require(field.startsWith("=") || key("body").containsKey(field), "a name is in use");
-            });
+        .forEach((field, value) -> {
+          require(field.equals(key("names").get(value)), "names are stored both ways");
+          require(field.startsWith("=") || key("body").containsKey(field), "a name is in use");
+        });
   }
 
   private void checkLanes() {
     Map<String, String> counted = new HashMap<>();
     Set<String> ready = new HashSet<>();
     key("lanes:places")
-        .forEach(
-            (sequence, place) -> {
-              if (place.endsWith("\u0001")) {
-                require(leases.containsKey(sequence), "only leased messages take slots");
-                counted.merge(keyOf(sequence), "1", (sum, one) -> "" + (number(sum) + 1));
-              } else {
-                ready.add(place);
-              }
-            });
+        .forEach((sequence, place) -> {
+          if (place.endsWith("\u0001")) {
+            require(leases.containsKey(sequence), "only leased messages take slots");
+            counted.merge(keyOf(sequence), "1", (sum, one) -> "" + (number(sum) + 1));
+          } else {
+            ready.add(place);
+          }
+        });
     require(counted.equals(key("lanes:leased")), "the slots of keys are counted");
     require(ready.equals(key("lanes:ready").keySet()), "lanes have the messages with places");
     Set<String> listed = new HashSet<>();

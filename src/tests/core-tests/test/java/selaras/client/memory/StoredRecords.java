@@ -80,11 +80,10 @@ final class StoredRecords {
     List<String> placed = new ArrayList<>(open.values());
     placed.addAll(partition.key("joins:all-open").keySet());
     ids(true).stream()
-        .filter(
-            id ->
-                partition
-                    .key("joins:all-open")
-                    .containsKey(records.get(id).message().replaceFirst("^held:", "")))
+        .filter(id ->
+            partition
+                .key("joins:all-open")
+                .containsKey(records.get(id).message().replaceFirst("^held:", "")))
         .forEach(placed::add);
     for (String purge : partition.key("jobs:purges").values()) {
       Map<String, String> left = partition.key("jobs:purges:" + purge);
@@ -165,15 +164,14 @@ final class StoredRecords {
 
   /** An id may belong to a later job once the record of the earlier one is gone. */
   void checkThatOutcomesStay(StoredRecords earlier) {
-    earlier.records.forEach(
-        (id, before) -> {
-          Entry now = records.getOrDefault(id, before);
-          partition.require(
-              before.isOpen()
-                  || now.created() > before.created()
-                  || !now.message().equals(before.message())
-                  || now.equals(before),
-              "an outcome never changes");
-        });
+    earlier.records.forEach((id, before) -> {
+      Entry now = records.getOrDefault(id, before);
+      partition.require(
+          before.isOpen()
+              || now.created() > before.created()
+              || !now.message().equals(before.message())
+              || now.equals(before),
+          "an outcome never changes");
+    });
   }
 }

@@ -225,11 +225,10 @@ final class Trial {
   /** Makes a call of the model's API about a queue. A refusal is a reply too. */
   Reply ask(String verb, int queue, JsonObject body) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
-    return replyOf(
-        () -> {
-          queues.call(call("POST", body, "queue", verb, modelName(queue)), answer, now());
-          return answer.join();
-        });
+    return replyOf(() -> {
+      queues.call(call("POST", body, "queue", verb, modelName(queue)), answer, now());
+      return answer.join();
+    });
   }
 
   static Reply replyOf(Supplier<Reply> call) {
@@ -379,10 +378,9 @@ final class Trial {
             .toList();
     String name = partition(queue).queue();
     List<CompletableFuture<Optional<Job>>> reads = new ArrayList<>();
-    CallBatch.include(
-        () ->
-            wanted.forEach(
-                it -> reads.add(node().jobs.read(new JobName(name, it.id()), stepHash % 5 == 0))));
+    CallBatch.include(() ->
+        wanted.forEach(
+            it -> reads.add(node().jobs.read(new JobName(name, it.id()), stepHash % 5 == 0))));
     for (int i = 0; i < wanted.size(); i++) {
       assertThat(Futures.await(reads.get(i)).map(JobFacts::of)).contains(wanted.get(i));
     }

@@ -111,12 +111,11 @@ final class TrialJoins {
         .map(it -> it.name() + it.outcome().map(its -> its.state().word() + its.value()).orElse(""))
         .isEqualTo(
             join.parts.after(0).stream()
-                .map(
-                    it ->
-                        it.name()
-                            + (it.isOpen()
-                                ? ""
-                                : it.job().status().state() + it.job().status().value()))
+                .map(it ->
+                    it.name()
+                        + (it.isOpen()
+                            ? ""
+                            : it.job().status().state() + it.job().status().value()))
                 .toList());
   }
 
@@ -134,9 +133,7 @@ final class TrialJoins {
         && trial
             .existing()
             .mapToObj(trial::model)
-            .allMatch(
-                it ->
-                    it.room() > JoinSteps.MAX_PARTS
-                        && it.terms().limits().bytes() > Draft.BYTES_MAX);
+            .allMatch(it ->
+                it.room() > JoinSteps.MAX_PARTS && it.terms().limits().bytes() > Draft.BYTES_MAX);
   }
 }

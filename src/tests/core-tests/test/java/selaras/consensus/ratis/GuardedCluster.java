@@ -105,10 +105,9 @@ final class GuardedCluster implements AutoCloseable {
   /** Stops nodes at the same time, since each takes a second. */
   private void stopTogether(IntStream numbers) {
     numbers
-        .mapToObj(
-            n ->
-                CompletableFuture.runAsync(
-                    running.remove(n).consensus::close, task -> new Thread(task).start()))
+        .mapToObj(n ->
+            CompletableFuture.runAsync(
+                running.remove(n).consensus::close, task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }
@@ -145,9 +144,8 @@ final class GuardedCluster implements AutoCloseable {
         () -> {
           running
               .values()
-              .forEach(
-                  node ->
-                      node.consensus.transferLeadership(Optional.of(places.peer(n).id())).join());
+              .forEach(node ->
+                  node.consensus.transferLeadership(Optional.of(places.peer(n).id())).join());
           return running.get(n).consensus.leaderMillis().isPresent();
         });
   }

@@ -46,20 +46,18 @@ final class LostRequestsIT {
     servers.submit(1);
     int old = servers.leader();
     AtomicInteger lost = new AtomicInteger();
-    beforeEachRequest(
-        (from, none, request) -> {
-          if (request[0] instanceof AppendEntriesRequestProto append
-              && append.getEntriesCount() > 0) {
-            int leader = number(from.toString());
-            int follower = receiver(append);
-            if (leader != old && follower != old && lost.compareAndSet(0, leader)) {
-              links.cut(follower, leader);
-              CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
-                  .execute(() -> links.drop(leader, follower));
-            }
-          }
-          return true;
-        });
+    beforeEachRequest((from, none, request) -> {
+      if (request[0] instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0) {
+        int leader = number(from.toString());
+        int follower = receiver(append);
+        if (leader != old && follower != old && lost.compareAndSet(0, leader)) {
+          links.cut(follower, leader);
+          CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
+              .execute(() -> links.drop(leader, follower));
+        }
+      }
+      return true;
+    });
     links.isolate(old);
     Eventually.holds("another leads", BOUND, () -> lost.get() > 0);
     assertThat(servers.submit(lost.get())).isEqualTo(2);
@@ -73,16 +71,15 @@ final class LostRequestsIT {
     servers.join(4);
     List<Peer> all = IntStream.rangeClosed(1, 4).mapToObj(servers::peer).toList();
     AtomicInteger sent = new AtomicInteger();
-    beforeEachRequest(
-        (from, none, request) -> {
-          if (request[0] instanceof AppendEntriesRequestProto append
-              && receiver(append) == 4
-              && sent.incrementAndGet() <= 10
-              && sent.get() % 2 == 1) {
-            throw new IllegalStateException("this one fails");
-          }
-          return true;
-        });
+    beforeEachRequest((from, none, request) -> {
+      if (request[0] instanceof AppendEntriesRequestProto append
+          && receiver(append) == 4
+          && sent.incrementAndGet() <= 10
+          && sent.get() % 2 == 1) {
+        throw new IllegalStateException("this one fails");
+      }
+      return true;
+    });
     assertThat(
             servers
                 .consensus(1)

@@ -220,11 +220,10 @@ final class MembershipIT {
     servers.stop(away);
     Pause.millis(500);
     var stopping =
-        new FutureTask<>(
-            () -> {
-              servers.consensus(leader).succession.handOver(Duration.ofMinutes(10));
-              return servers.leader();
-            });
+        new FutureTask<>(() -> {
+          servers.consensus(leader).succession.handOver(Duration.ofMinutes(10));
+          return servers.leader();
+        });
 
     // like the port of a frozen process
     try (var silent = new ServerSocket()) {

@@ -268,9 +268,8 @@ public final class RaftServers implements AutoCloseable {
     CompletableFuture.allOf(
             numbers().stream()
                 .filter(n -> consensus(n).machine.leaderMillis().isEmpty())
-                .map(
-                    n ->
-                        CompletableFuture.runAsync(() -> stop(n), task -> new Thread(task).start()))
+                .map(n ->
+                    CompletableFuture.runAsync(() -> stop(n), task -> new Thread(task).start()))
                 .toArray(CompletableFuture[]::new))
         .join();
     numbers().forEach(this::stop);

@@ -25,11 +25,10 @@ final class VoteFloorTest {
   @Test
   void withoutTheRule_someOfTheSameCasesLoseData() {
     assertThat(IntStream.range(0, SEEDS).mapToObj(PowerCut::new))
-        .anyMatch(
-            cut -> {
-              cut.uncertain.clear();
-              return cut.losesData();
-            });
+        .anyMatch(cut -> {
+          cut.uncertain.clear();
+          return cut.losesData();
+        });
   }
 
   @Test

@@ -159,11 +159,10 @@ final class FailoverCluster implements AutoCloseable {
     machines.forEach(machine -> machine.failover().close());
     machines.stream()
         .sorted(Comparator.comparing(machine -> machine.raft().leaderMillis().isPresent()))
-        .forEach(
-            machine -> {
-              machine.store().close();
-              machine.raft().close();
-              machine.redis().close();
-            });
+        .forEach(machine -> {
+          machine.store().close();
+          machine.raft().close();
+          machine.redis().close();
+        });
   }
 }

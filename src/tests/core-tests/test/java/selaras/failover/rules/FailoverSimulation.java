@@ -188,11 +188,10 @@ final class FailoverSimulation {
         memberServers().stream().filter(server -> server.canRead(master())).toList();
     boolean areFilled =
         fillable.stream()
-            .allMatch(
-                server ->
-                    server.isUp
-                        && server.disk.position().epoch() == committed().epoch()
-                        && (server.isMaster || (server.link != null && server.hasAppendOnlyFile)));
+            .allMatch(server ->
+                server.isUp
+                    && server.disk.position().epoch() == committed().epoch()
+                    && (server.isMaster || (server.link != null && server.hasAppendOnlyFile)));
     Set<SimulatedServer> wanted = new HashSet<>(memberServers());
     wanted.removeIf(server -> !voters().contains(server) && !isCurrent(server));
     boolean mustChange =

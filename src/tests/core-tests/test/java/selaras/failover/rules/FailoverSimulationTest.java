@@ -42,13 +42,12 @@ final class FailoverSimulationTest {
 
   static void check(Seeds seeds) {
     var epochs = new LongSummaryStatistics();
-    seeds.forEach(
-        seed -> {
-          var simulation = new FailoverSimulation(seed, Flaw.NONE);
-          simulation.strike();
-          simulation.heal();
-          epochs.accept(simulation.committed().epoch());
-        });
+    seeds.forEach(seed -> {
+      var simulation = new FailoverSimulation(seed, Flaw.NONE);
+      simulation.strike();
+      simulation.heal();
+      epochs.accept(simulation.committed().epoch());
+    });
     if (epochs.getCount() > 1) { // a single run may be a quiet one
       assertThat(epochs.getAverage()).as("the changes of the master").isGreaterThan(5);
     }

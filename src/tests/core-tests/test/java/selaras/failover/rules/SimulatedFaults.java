@@ -133,9 +133,8 @@ final class SimulatedFaults {
     cutPower();
     world.servers.stream()
         .filter(server -> server.verdict == Trust.VERIFIED)
-        .forEach(
-            server ->
-                server.verdict = any(List.of(Trust.VERIFIED, Trust.UNCHECKED, Trust.UNCERTAIN)));
+        .forEach(server ->
+            server.verdict = any(List.of(Trust.VERIFIED, Trust.UNCHECKED, Trust.UNCERTAIN)));
   }
 
   /** One machine loses confirmed writes that look like a torn end, or all but its position. */

@@ -59,10 +59,9 @@ final class SimulatedMachine {
   MachineSnapshot snapshot(List<SimulatedMachine> all, SimulatedMachine leader) {
     outlook.update(node.situation(node.record()), server.clockAheadMillis);
     long now = world.now();
-    all.forEach(
-        it ->
-            disks.heard(
-                it.id, SimulatedNode.syncTimes(it.has(Handicap.SLOW_DISK)), Optional.empty(), now));
+    all.forEach(it ->
+        disks.heard(
+            it.id, SimulatedNode.syncTimes(it.has(Handicap.SLOW_DISK)), Optional.empty(), now));
     Set<Handicap> found = EnumSet.of(Handicap.HANGING_DISK, Handicap.DAMAGED_LOG);
     found.retainAll(faults);
     List<PeerView> followers =

@@ -168,16 +168,15 @@ final class SimulatedNode {
 
   private Map<String, Sighting> flawed() {
     Map<String, Sighting> seen = new HashMap<>(sightings);
-    seen.replaceAll(
-        (server, sighting) ->
-            sighting instanceof Sighting.Answered it
-                ? new Sighting.Answered(
-                    flawed(it.state()),
-                    it.floor(),
-                    it.askedAt(),
-                    it.answeredAt(),
-                    it.clockAheadMillis())
-                : sighting);
+    seen.replaceAll((server, sighting) ->
+        sighting instanceof Sighting.Answered it
+            ? new Sighting.Answered(
+                flawed(it.state()),
+                it.floor(),
+                it.askedAt(),
+                it.answeredAt(),
+                it.clockAheadMillis())
+            : sighting);
     if (world.flaw == Flaw.ABSENT_DISKS_TRUSTED && record().epoch() > 1) {
       seen.replaceAll(this::asIfPresent);
     }

@@ -113,7 +113,8 @@ class JobHistoryIT extends HistoryFixture {
         """
         local state = cmsgpack.unpack(redis.call('GET', KEYS[1]))
         state.pressed_at = state.pressed_at - 60000
-        redis.call('SET', KEYS[1], cmsgpack.pack(state))""";
+        redis.call('SET', KEYS[1], cmsgpack.pack(state))\
+        """;
     redis.eval(aMinuteLater, 1, key(pages, "archive"));
     paged.tend(pages, 1);
     assertThat(history().jobs()).isLessThan(500);

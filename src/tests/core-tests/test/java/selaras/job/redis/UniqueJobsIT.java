@@ -152,11 +152,10 @@ class UniqueJobsIT extends JobFixture {
   void concurrentBatches_storeOneJob() {
     var calls =
         IntStream.range(0, 100)
-            .mapToObj(
-                i ->
-                    List.of(
-                        unique("a" + i, FINISHED, Duration.ofHours(1)),
-                        unique("b" + i, STARTED, Duration.ZERO)))
+            .mapToObj(i ->
+                List.of(
+                    unique("a" + i, FINISHED, Duration.ofHours(1)),
+                    unique("b" + i, STARTED, Duration.ZERO)))
             .map(batch -> node.work.produce(pages, new Produce(batch, NONE, Optional.empty())))
             .toList();
 

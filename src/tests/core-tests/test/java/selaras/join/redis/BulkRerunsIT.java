@@ -100,10 +100,9 @@ class BulkRerunsIT extends HistoryFixture {
     assertThat(paged.rerunAll(pages, Optional.empty(), () -> {})).containsExactly(3L, 3L, 0L);
 
     assertThat(ids)
-        .allSatisfy(
-            id ->
-                assertThat(paged.read(pages, "{" + id + "}~rerun-1").partOf())
-                    .containsExactly(new JobName(pages, "{join " + id + "}~rerun-1")));
+        .allSatisfy(id ->
+            assertThat(paged.read(pages, "{" + id + "}~rerun-1").partOf())
+                .containsExactly(new JobName(pages, "{join " + id + "}~rerun-1")));
     work();
     assertThat(done).isEqualTo(ids);
   }

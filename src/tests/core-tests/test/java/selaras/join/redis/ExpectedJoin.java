@@ -89,9 +89,8 @@ final class ExpectedJoin {
     return !cancels
         || parts.stream()
             .map(this::read)
-            .allMatch(
-                it ->
-                    it.state().hasEnded() || it.join().isPresent() || it.run().isCancelRequested());
+            .allMatch(it ->
+                it.state().hasEnded() || it.join().isPresent() || it.run().isCancelRequested());
   }
 
   /** To be called when all jobs have ended, and all notices are carried. */

@@ -121,10 +121,9 @@ class MassFailureIT {
         .settleAll(
             QUEUE,
             node.take(QUEUE, BATCH).stream()
-                .<LeaseCommand>map(
-                    it ->
-                        new LeaseCommand.Reject(
-                            it.receipt().toString(), "the bank is down", Optional.empty()))
+                .<LeaseCommand>map(it ->
+                    new LeaseCommand.Reject(
+                        it.receipt().toString(), "the bank is down", Optional.empty()))
                 .toList())
         .join();
     node.moveDeadLetters(QUEUE);

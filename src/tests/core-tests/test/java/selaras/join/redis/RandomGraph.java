@@ -205,10 +205,8 @@ final class RandomGraph {
               });
       if (outcome instanceof JoinOutcome.Added added) {
         assertThat(added.parts())
-            .allMatch(
-                it ->
-                    it instanceof ProduceOutcome.Produced
-                        || it instanceof ProduceOutcome.Duplicate);
+            .allMatch(it ->
+                it instanceof ProduceOutcome.Produced || it instanceof ProduceOutcome.Duplicate);
         parts.forEach(it -> join.parts.add(it.name()));
         parts.stream().filter(it -> it.message().isPresent()).forEach(it -> jobs.add(it.name()));
       }
@@ -263,14 +261,13 @@ final class RandomGraph {
   private void beginCarrying() {
     RedisNotices.Work work = node.notices.next(anyPartition(), List.of());
     delayed.add(() -> node.notices.visit(work));
-    delayed.add(
-        () -> {
-          List<String> carried = new ArrayList<>();
-          node.notices.deliver(work, carried);
-          if (oneIn(2)) {
-            node.notices.next(work.partition(), carried);
-          }
-        });
+    delayed.add(() -> {
+      List<String> carried = new ArrayList<>();
+      node.notices.deliver(work, carried);
+      if (oneIn(2)) {
+        node.notices.next(work.partition(), carried);
+      }
+    });
     if (oneIn(2)) {
       delayed.getLast().run();
     }

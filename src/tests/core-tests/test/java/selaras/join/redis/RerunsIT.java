@@ -180,10 +180,9 @@ class RerunsIT extends HistoryFixture {
 
     var requests =
         Stream.of(node, paged, node, paged)
-            .map(
-                it ->
-                    CompletableFuture.supplyAsync(
-                        () -> it.reruns.rerun(failed, any -> true), Thread::startVirtualThread))
+            .map(it ->
+                CompletableFuture.supplyAsync(
+                    () -> it.reruns.rerun(failed, any -> true), Thread::startVirtualThread))
             .toList();
 
     assertThat(requests).map(it -> ((Started) it.join()).id()).containsOnly("{a}~rerun-1");

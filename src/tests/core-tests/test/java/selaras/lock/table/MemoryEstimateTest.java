@@ -29,15 +29,14 @@ final class MemoryEstimateTest {
 
   @Test
   void footprint_locksOfSeveralResourcesWithLongNames_coversTheirMemory() {
-    check(
-        i ->
-            acquire(
-                "",
-                i,
-                IntStream.range(0, 10)
-                    .mapToObj(want -> Claim.shared("x".repeat(200) + i + "-" + want))
-                    .toList(),
-                0));
+    check(i ->
+        acquire(
+            "",
+            i,
+            IntStream.range(0, 10)
+                .mapToObj(want -> Claim.shared("x".repeat(200) + i + "-" + want))
+                .toList(),
+            0));
   }
 
   @Test

@@ -81,13 +81,12 @@ final class NaiveLocks {
               .map(delay -> new Due(delay.until, 2, delay.resource, () -> endDelay(delay)));
       Stream<Due> late =
           waits.stream()
-              .map(
-                  wait ->
-                      new Due(
-                          wait.deadline,
-                          3,
-                          wait.id(),
-                          () -> leave(List.of(wait), LockOutcome.Held.class)));
+              .map(wait ->
+                  new Due(
+                      wait.deadline,
+                      3,
+                      wait.id(),
+                      () -> leave(List.of(wait), LockOutcome.Held.class)));
       Optional<Due> due =
           Stream.of(leases, ends, over, late)
               .flatMap(all -> all)
@@ -235,9 +234,8 @@ final class NaiveLocks {
     for (Claim want : ask.wants()) {
       if (Stream.concat(locks.stream().map(l -> l.wants), waits.stream().map(w -> w.ask.wants()))
           .flatMap(List::stream)
-          .anyMatch(
-              other ->
-                  other.resource().equals(want.resource()) && other.permits() != want.permits())) {
+          .anyMatch(other ->
+              other.resource().equals(want.resource()) && other.permits() != want.permits())) {
         return LockOutcome.PermitsDiffer.class;
       }
     }
@@ -433,12 +431,11 @@ final class NaiveLocks {
 
   private boolean canBeServed(Wait wait) {
     return wait.ask.wants().stream()
-        .allMatch(
-            want ->
-                fits(wait, want, locks)
-                    && ahead(wait).stream()
-                        .flatMap(other -> other.ask.wants().stream())
-                        .noneMatch(other -> conflict(other, want)));
+        .allMatch(want ->
+            fits(wait, want, locks)
+                && ahead(wait).stream()
+                    .flatMap(other -> other.ask.wants().stream())
+                    .noneMatch(other -> conflict(other, want)));
   }
 
   private List<Wait> ahead(Wait wait) {
@@ -457,10 +454,9 @@ final class NaiveLocks {
             .sum();
     return taken + want.count() <= want.permits()
         && delays.stream()
-            .noneMatch(
-                delay ->
-                    delay.resource.equals(want.resource())
-                        && !delay.holder.equals(wait.ask.holderId()));
+            .noneMatch(delay ->
+                delay.resource.equals(want.resource())
+                    && !delay.holder.equals(wait.ask.holderId()));
   }
 
   private static boolean conflict(Claim one, Claim other) {
@@ -494,9 +490,8 @@ final class NaiveLocks {
         Stream.concat(
                 locks.stream().filter(l -> l.holder.equals(holder)).map(l -> l.wants),
                 waits.stream().filter(w -> w.ask.holderId().equals(holder)).map(w -> w.ask.wants()))
-            .anyMatch(
-                wants ->
-                    wants(wants, want.resource()) && !Claim.sameResources(wants, wait.ask.wants()));
+            .anyMatch(wants ->
+                wants(wants, want.resource()) && !Claim.sameResources(wants, wait.ask.wants()));
     long kept =
         locks.stream()
             .filter(lock -> stuck.contains(lock.holder) && !lock.holder.equals(holder))

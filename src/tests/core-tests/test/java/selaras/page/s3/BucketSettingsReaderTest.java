@@ -32,7 +32,8 @@ final class BucketSettingsReaderTest {
   private static final String JSON =
       """
       {"Code": "Success", "AccessKeyId": "ASIA", "SecretAccessKey": "s\\/+=", "Token": "t/+=",
-       "Expiration": "2030-01-02T03:04:05Z"}""";
+       "Expiration": "2030-01-02T03:04:05Z"}\
+      """;
   private static final String XML =
       """
       <AssumeRoleWithWebIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
@@ -40,7 +41,8 @@ final class BucketSettingsReaderTest {
           <SessionToken>t/+=</SessionToken><SecretAccessKey>s/+=</SecretAccessKey>
           <Expiration>2030-01-02T03:04:05.000Z</Expiration><AccessKeyId>ASIA</AccessKeyId>
         </Credentials></AssumeRoleWithWebIdentityResult>
-      </AssumeRoleWithWebIdentityResponse>""";
+      </AssumeRoleWithWebIdentityResponse>\
+      """;
 
   private final Map<String, String> settings = new HashMap<>();
   private final Map<String, String> environment = new HashMap<>();

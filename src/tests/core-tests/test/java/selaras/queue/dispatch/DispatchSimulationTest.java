@@ -76,40 +76,37 @@ class DispatchSimulationTest {
   @Test
   void anyMixOfConsumers_getsEachMessageOnce() {
     Seeds.fixedAndFresh(10, 20)
-        .forEach(
-            seed -> {
-              SimulatedNode node = new SimulatedNode(seed);
-              List<SimulatedConsumer> consumers = new ArrayList<>();
-              consumers.add(new SimulatedConsumer(node, "pool", anyKind(node), 8, QUEUES));
-              for (int i = node.random.nextInt(8); i > 0; i--) {
-                List<String> its = List.of(QUEUES.get(node.random.nextInt(QUEUES.size())));
-                consumers.add(
-                    new SimulatedConsumer(node, "c" + i, anyKind(node), anySlots(node), its));
-              }
-              send(node, QUEUES);
+        .forEach(seed -> {
+          SimulatedNode node = new SimulatedNode(seed);
+          List<SimulatedConsumer> consumers = new ArrayList<>();
+          consumers.add(new SimulatedConsumer(node, "pool", anyKind(node), 8, QUEUES));
+          for (int i = node.random.nextInt(8); i > 0; i--) {
+            List<String> its = List.of(QUEUES.get(node.random.nextInt(QUEUES.size())));
+            consumers.add(new SimulatedConsumer(node, "c" + i, anyKind(node), anySlots(node), its));
+          }
+          send(node, QUEUES);
 
-              runWithFaults(node, consumers);
+          runWithFaults(node, consumers);
 
-              assertThat(consumers.stream().flatMap(it -> it.received.stream()).sorted())
-                  .isEqualTo(
-                      QUEUES.stream().flatMap(it -> allSent(node, it).stream()).sorted().toList());
-            });
+          assertThat(consumers.stream().flatMap(it -> it.received.stream()).sorted())
+              .isEqualTo(
+                  QUEUES.stream().flatMap(it -> allSent(node, it).stream()).sorted().toList());
+        });
   }
 
   @Test
   void onlyConsumer_getsItsMessagesInOrder() {
     Seeds.fixedAndFresh(20, 40)
-        .forEach(
-            seed -> {
-              SimulatedNode node = new SimulatedNode(seed);
-              Kind kind = seed % 2 == 0 ? Kind.STANDING : anyKind(node);
-              var only = new SimulatedConsumer(node, "only", kind, anySlots(node), List.of("a"));
-              send(node, List.of("a"));
+        .forEach(seed -> {
+          SimulatedNode node = new SimulatedNode(seed);
+          Kind kind = seed % 2 == 0 ? Kind.STANDING : anyKind(node);
+          var only = new SimulatedConsumer(node, "only", kind, anySlots(node), List.of("a"));
+          send(node, List.of("a"));
 
-              runWithFaults(node, List.of(only));
+          runWithFaults(node, List.of(only));
 
-              assertThat(only.received).isEqualTo(allSent(node, "a"));
-            });
+          assertThat(only.received).isEqualTo(allSent(node, "a"));
+        });
   }
 
   @Test

@@ -179,13 +179,12 @@ final class SimulatedConsumer {
     public void accept(Effect.Report report) {
       assertThat(isClosedAtNode).as("a result after the end").isFalse();
       if (!isStuck) {
-        toClient(
-            () -> {
-              node.event(it -> it.turns().release(report.claims()));
-              if (this == connection) {
-                take(report);
-              }
-            });
+        toClient(() -> {
+          node.event(it -> it.turns().release(report.claims()));
+          if (this == connection) {
+            take(report);
+          }
+        });
       }
     }
 

@@ -183,11 +183,10 @@ final class SimulatedNode {
   }
 
   private void check() {
-    event(
-        state -> {
-          AwaitedQueues.Check check = state.beginCheck();
-          after(hop(), () -> probe(check));
-        });
+    event(state -> {
+      AwaitedQueues.Check check = state.beginCheck();
+      after(hop(), () -> probe(check));
+    });
   }
 
   private void probe(AwaitedQueues.Check check) {

@@ -240,11 +240,10 @@ final class BacklogsIT {
     assertThat(backlogs.ofQueue("orders").memoryBytes()).isEqualTo(700);
     assertThat(findings())
         .hasSize(2)
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("30,000 bytes, is taken by the cache", "Delete cached values")
-                    .doesNotContain("Consume"));
+        .allSatisfy(it ->
+            assertThat(it)
+                .contains("30,000 bytes, is taken by the cache", "Delete cached values")
+                .doesNotContain("Consume"));
   }
 
   @Test

@@ -50,11 +50,10 @@ final class CountedBytesIT extends QueueOnOneNode {
   private long sizeOf(String hash, int headParts) {
     Map<String, String> extras = operator.hgetAll(key("traces"));
     return operator.hgetAll(key(hash)).entrySet().stream()
-        .mapToLong(
-            it ->
-                100
-                    + it.getValue().split(":", headParts + 1)[headParts].length()
-                    + extras.getOrDefault(it.getKey(), "").length())
+        .mapToLong(it ->
+            100
+                + it.getValue().split(":", headParts + 1)[headParts].length()
+                + extras.getOrDefault(it.getKey(), "").length())
         .sum();
   }
 

@@ -232,13 +232,12 @@ class DefinitionVersionsIT {
     var copying = new TopicQueues(stale.store.scripts(), stale.catalog, unlimited).copying();
     List<TopicCopy> copies =
         IntStream.range(firstSequence, firstSequence + 10)
-            .mapToObj(
-                i ->
-                    new TopicCopy(
-                        new MessageId(0, "" + i, RequestId.random()),
-                        0,
-                        RedisQueues.message("1", "k" + i),
-                        any -> Duration.ZERO))
+            .mapToObj(i ->
+                new TopicCopy(
+                    new MessageId(0, "" + i, RequestId.random()),
+                    0,
+                    RedisQueues.message("1", "k" + i),
+                    any -> Duration.ZERO))
             .toList();
     var stored = copying.add("topic", queue, copies, 0, false);
     copying.send();

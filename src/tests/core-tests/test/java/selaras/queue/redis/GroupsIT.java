@@ -168,11 +168,9 @@ final class GroupsIT extends QueueOnOneNode {
                 ? queues.consume(orders, max, Duration.ofHours(1))
                 : follow("p/" + consumer, max, last.values().toArray(Delivery[]::new)));
       } else if (random.nextInt(5) == 0) {
-        its.forEach(
-            it ->
-                queues.queue.settle(
-                    orders,
-                    new LeaseCommand.Excuse(it.receipt().toString(), "", Optional.empty())));
+        its.forEach(it ->
+            queues.queue.settle(
+                orders, new LeaseCommand.Excuse(it.receipt().toString(), "", Optional.empty())));
         its.clear();
       } else if (!its.isEmpty()) {
         Delivery next = its.removeFirst();

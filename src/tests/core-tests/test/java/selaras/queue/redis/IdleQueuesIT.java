@@ -109,11 +109,10 @@ class IdleQueuesIT {
     assertThat(queues.work.active(IDLE)).isEmpty();
     Runnable round =
         () ->
-            Polling.run(
-                () -> {
-                  queues.work.active(queues.work.partitions());
-                  IDLE.forEach(queues.work::sweep);
-                });
+            Polling.run(() -> {
+              queues.work.active(queues.work.partitions());
+              IDLE.forEach(queues.work::sweep);
+            });
     round.run();
     IDLE.forEach(this::letRest);
     long before = writes();

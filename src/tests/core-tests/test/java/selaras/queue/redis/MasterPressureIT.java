@@ -142,14 +142,12 @@ final class MasterPressureIT {
   private static Partition partitionOn(int... masters) {
     return Stream.generate(() -> "queue-" + NAMES.incrementAndGet())
         .limit(10_000)
-        .filter(
-            queue ->
-                IntStream.range(0, masters.length)
-                    .allMatch(
-                        i ->
-                            store
-                                .masterOf(PartitionKeys.none(new Partition(queue, i)))
-                                .equals(address(masters[i]))))
+        .filter(queue ->
+            IntStream.range(0, masters.length)
+                .allMatch(i ->
+                    store
+                        .masterOf(PartitionKeys.none(new Partition(queue, i)))
+                        .equals(address(masters[i]))))
         .map(queue -> new Partition(queue, 0))
         .findFirst()
         .orElseThrow();
@@ -268,7 +266,8 @@ final class MasterPressureIT {
         """
         local state = cmsgpack.unpack(redis.call('GET', KEYS[1]))
         state.pressed_at = state.pressed_at and state.pressed_at - 60000
-        redis.call('SET', KEYS[1], cmsgpack.pack(state))""";
+        redis.call('SET', KEYS[1], cmsgpack.pack(state))\
+        """;
     cluster.at(EMPTY, it -> it.eval(aMinuteLater, 1, PartitionKeys.part(partition, "archive")));
     node.tend(partition.queue(), 1);
 

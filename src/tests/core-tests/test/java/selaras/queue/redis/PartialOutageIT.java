@@ -140,13 +140,12 @@ class PartialOutageIT {
   private boolean isNamed(String queue, String culprit) {
     assertThat(Gaps.allowed().read(queue, () -> node.admin.stats(queue))).isEmpty();
     return node.store.warnings().stream()
-        .anyMatch(
-            it ->
-                switch (it.setting()) {
-                  case UNAVAILABLE_MASTER -> it.server().equals(culprit);
-                  case MIGRATING_SLOT -> it.detail().contains(culprit);
-                  default -> false;
-                });
+        .anyMatch(it ->
+            switch (it.setting()) {
+              case UNAVAILABLE_MASTER -> it.server().equals(culprit);
+              case MIGRATING_SLOT -> it.detail().contains(culprit);
+              default -> false;
+            });
   }
 
   private void assertSweepReaches(List<Partition> available) {

@@ -140,17 +140,16 @@ class PartitionScriptsTest {
   void inTurn_waitedForAndBusyAfterTheFirst_mayHaveHappened() {
     List<Partition> done = new ArrayList<>();
     List<Partition> parts = List.of(new Partition("orders", 0), new Partition("orders", 1));
-    assertThatThrownBy(
-            () ->
-                PartitionCalls.inTurn(
-                    parts,
-                    () -> !done.isEmpty(),
-                    partition -> {
-                      if (partition.index() == 1) {
-                        throw BUSY;
-                      }
-                      done.add(partition);
-                    }))
+    assertThatThrownBy(() ->
+            PartitionCalls.inTurn(
+                parts,
+                () -> !done.isEmpty(),
+                partition -> {
+                  if (partition.index() == 1) {
+                    throw BUSY;
+                  }
+                  done.add(partition);
+                }))
         .isInstanceOfSatisfying(
             StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isTrue());
   }

@@ -17,11 +17,10 @@ class PlainCostIT extends QueueOnOneNode {
   @Test
   void usualLifeOfAMessage_writesToNoSortedSet() {
     Map<String, Integer> cheapest =
-        cheapestOf(
-            () -> {
-              queues.produce(orders, "1");
-              queues.ack(orders, queues.take(orders));
-            });
+        cheapestOf(() -> {
+          queues.produce(orders, "1");
+          queues.ack(orders, queues.take(orders));
+        });
 
     assertThat(cheapest).doesNotContainKeys("zadd", "zrem");
     assertThat(sum(cheapest)).as("%s", cheapest).isLessThanOrEqualTo(45);

@@ -188,11 +188,10 @@ class RedisQueueIT extends QueueOnOneNode {
     assertThat(queues.takeBodies(orders)).containsExactly("1");
     assertThat(queues.admin.deadLetters(orders, "", 10))
         .singleElement()
-        .satisfies(
-            dead -> {
-              assertThat(dead.message().body()).isEqualTo("0");
-              assertThat(dead.deliveries()).isEqualTo(RedisQueues.DEFAULTS.maxDeliveries());
-            });
+        .satisfies(dead -> {
+          assertThat(dead.message().body()).isEqualTo("0");
+          assertThat(dead.deliveries()).isEqualTo(RedisQueues.DEFAULTS.maxDeliveries());
+        });
     assertThat(queues.admin.stats(orders).dead()).isEqualTo(1);
   }
 
@@ -337,11 +336,10 @@ class RedisQueueIT extends QueueOnOneNode {
     ScriptCall single = PartitionKeys.add(partition, consuming(1)).with("turns", "single");
     List<ScriptCall> calls =
         Stream.of("aa", "bb")
-            .map(
-                it ->
-                    single
-                        .key("ANSWERS", List.of(PartitionKeys.answer(partition, "consume", it)))
-                        .data("tokens", List.of(it)))
+            .map(it ->
+                single
+                    .key("ANSWERS", List.of(PartitionKeys.answer(partition, "consume", it)))
+                    .data("tokens", List.of(it)))
             .toList();
 
     List<Object> answers = Futures.all(queues.store.scripts().runAll(calls)).join();

@@ -99,14 +99,13 @@ class RequestSeriesIT {
   private <T> T call(Supplier<T> call) {
     T first = call.get();
     assertThat(call.get()).as("retry, seed %d", seed).isEqualTo(first);
-    duplicates.add(
-        () -> {
-          try {
-            assertThat(call.get()).as("seed %d", seed).isEqualTo(first);
-          } catch (RequestSupersededException refused) {
-            // as good as the first response, since nobody waits for it
-          }
-        });
+    duplicates.add(() -> {
+      try {
+        assertThat(call.get()).as("seed %d", seed).isEqualTo(first);
+      } catch (RequestSupersededException refused) {
+        // as good as the first response, since nobody waits for it
+      }
+    });
     return first;
   }
 

@@ -348,34 +348,30 @@ class RoundTripCountsIT {
   }
 
   private CompletableFuture<List<ProduceOutcome>> send(String queue, Produce command) {
-    return carry(
-        () -> {
-          var stored = queues.work.produce(queue, command);
-          node.dispatcher.messagesComing(queue, command.messages().size());
-          return stored;
-        });
+    return carry(() -> {
+      var stored = queues.work.produce(queue, command);
+      node.dispatcher.messagesComing(queue, command.messages().size());
+      return stored;
+    });
   }
 
   /** Time passes only during sends, so they follow each other without a pause. */
   private <T> CompletableFuture<T> carry(Supplier<CompletableFuture<T>> send) {
-    return piggyback.carry(
-        () -> {
-          nanos.addAndGet(Duration.ofMillis(6).toNanos());
-          return send.get();
-        });
+    return piggyback.carry(() -> {
+      nanos.addAndGet(Duration.ofMillis(6).toNanos());
+      return send.get();
+    });
   }
 
   private CompletableFuture<List<LeaseOutcome>> ack(
       String queue, Delivery delivery, String result) {
     String receipt = delivery.receipt().toString();
-    return CallBatch.inOneRoundTrip(
-        () -> {
-          var acked =
-              queues.work.ackAll(
-                  queue, List.of(receipt), Map.of(receipt, result), Optional.empty());
-          node.jobWaits.acknowledging(List.of(receipt));
-          return acked;
-        });
+    return CallBatch.inOneRoundTrip(() -> {
+      var acked =
+          queues.work.ackAll(queue, List.of(receipt), Map.of(receipt, result), Optional.empty());
+      node.jobWaits.acknowledging(List.of(receipt));
+      return acked;
+    });
   }
 
   private static Produce one(String body) {

@@ -190,10 +190,9 @@ class SchedulesIT extends QueueOnOneNode {
     declare(daily("1", Missed.ALL, false));
     List<Long> times = fallBehind(3);
     ScheduleStore dying =
-        beforeAdvance(
-            () -> {
-              throw new IllegalStateException("killed");
-            });
+        beforeAdvance(() -> {
+          throw new IllegalStateException("killed");
+        });
     assertThatThrownBy(() -> catchUp(dying)).hasMessage("killed");
     assertThat(queues.admin.stats(orders).produced()).isOne();
 
@@ -387,11 +386,10 @@ class SchedulesIT extends QueueOnOneNode {
         Stream.of("ann 1", "ann 2", "ann 3", "ann 2", "bob 4", "bob 5", "cem 6")
             .map(it -> it.split(" "))
             .map(it -> schedules.declare(new Owner(it[0]), it[1], definition, AS_IT_IS))
-            .map(
-                it ->
-                    it instanceof Schedules.Declaration.OverLimit over
-                        ? over.limit().principal().orElse("all")
-                        : "")
+            .map(it ->
+                it instanceof Schedules.Declaration.OverLimit over
+                    ? over.limit().principal().orElse("all")
+                    : "")
             .toList();
     assertThat(outcomes).containsExactly("", "", "ann", "", "", "", "all");
     assertThat(schedules.list("1", 2)).extracting(Schedule::name).containsExactly("2", "4");
@@ -404,10 +402,9 @@ class SchedulesIT extends QueueOnOneNode {
     declare(dailyJob(key));
     fallBehind(3);
     ScheduleStore dying =
-        beforeAdvance(
-            () -> {
-              throw new IllegalStateException("killed");
-            });
+        beforeAdvance(() -> {
+          throw new IllegalStateException("killed");
+        });
     assertThatThrownBy(() -> catchUp(dying)).hasMessage("killed");
     catchUp(store);
     Schedules.ManualRun manual = schedules.runNow("daily", Optional.of("r")).orElseThrow();

@@ -98,12 +98,9 @@ class SelectorsIT extends QueueOnOneNode {
     Runnable both =
         () ->
             List.of(5_000, 5_001)
-                .forEach(
-                    spaces ->
-                        assertThat(
-                                queues.queue.consume(
-                                    orders, selecting(1, RED + " ".repeat(spaces))))
-                            .isEmpty());
+                .forEach(spaces ->
+                    assertThat(queues.queue.consume(orders, selecting(1, RED + " ".repeat(spaces))))
+                        .isEmpty());
     both.run();
 
     assertThat(CommandCounts.during(redis, both).getOrDefault("hget", 0)).isLessThan(100);

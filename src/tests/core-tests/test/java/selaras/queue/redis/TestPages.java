@@ -118,7 +118,8 @@ public final class TestPages implements PageStore {
           end
           redis.call('HSET', KEYS[1], all[i], string.sub(all[i + 1], 1, rows_end + notes))
           redis.call('HINCRBY', KEYS[2], 'index_bytes', rows_end + notes - #all[i + 1])
-        end""";
+        end\
+        """;
     String indexes = PartitionKeys.part(partition, "pages:index");
     store.call(redis -> redis.eval(script, 2, indexes, PartitionKeys.part(partition, "counts")));
   }

@@ -97,12 +97,11 @@ final class UnusedQueuesIT {
     Deque<String> rivals = new ArrayDeque<>(List.of("a", "b", "c"));
     Consumer<String> takeAllPlaces = name -> IntStream.range(0, 8).forEach(i -> useOnce(name + i));
     takeAllPlaces.accept("first");
-    queues.catalog.whenFull(
-        principal -> {
-          boolean hasRoom = unused.makeRoom(principal);
-          Optional.ofNullable(rivals.poll()).ifPresent(takeAllPlaces);
-          return hasRoom;
-        });
+    queues.catalog.whenFull(principal -> {
+      boolean hasRoom = unused.makeRoom(principal);
+      Optional.ofNullable(rivals.poll()).ifPresent(takeAllPlaces);
+      return hasRoom;
+    });
 
     assertThat(queues.produce("new", "1")).isInstanceOf(ProduceOutcome.Produced.class);
     assertThat(rivals).isEmpty();

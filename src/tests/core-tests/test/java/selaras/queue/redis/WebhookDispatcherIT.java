@@ -168,11 +168,10 @@ class WebhookDispatcherIT {
      */
     CompletableFuture<Void> leave(Duration patience) {
       CompletableFuture<Void> left =
-          CompletableFuture.runAsync(
-              () -> {
-                assertThatCode(() -> state.close(patience)).doesNotThrowAnyException();
-                dispatcher.close();
-              });
+          CompletableFuture.runAsync(() -> {
+            assertThatCode(() -> state.close(patience)).doesNotThrowAnyException();
+            dispatcher.close();
+          });
       Eventually.holds("no call may begin", () -> !mayBegin());
       return left;
     }

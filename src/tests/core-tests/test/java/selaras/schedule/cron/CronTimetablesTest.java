@@ -132,20 +132,16 @@ class CronTimetablesTest {
     LocalDate first = LocalDate.of(2027, 1, 1);
     OffsetDateTime start = first.atStartOfDay().atOffset(ZoneOffset.UTC);
 
-    SoftAssertions.assertSoftly(
-        all ->
-            cases.forEach(
-                (days, test) -> {
-                  List<LocalDate> expected =
-                      first.datesUntil(first.plusYears(2)).filter(test).toList();
-                  all.assertThatCode(
-                          () ->
-                              assertThat(times("0 12 " + days, "UTC", start, expected.size()))
-                                  .extracting(OffsetDateTime::toLocalDate)
-                                  .isEqualTo(expected))
-                      .as(days)
-                      .doesNotThrowAnyException();
-                }));
+    SoftAssertions.assertSoftly(all ->
+        cases.forEach((days, test) -> {
+          List<LocalDate> expected = first.datesUntil(first.plusYears(2)).filter(test).toList();
+          all.assertThatCode(() ->
+                  assertThat(times("0 12 " + days, "UTC", start, expected.size()))
+                      .extracting(OffsetDateTime::toLocalDate)
+                      .isEqualTo(expected))
+              .as(days)
+              .doesNotThrowAnyException();
+        }));
   }
 
   private static int weekday(LocalDate day) {

@@ -99,14 +99,13 @@ final class BusyRedisIT {
 
   private Thread occupyUntil(CompletableFuture<?> end) {
     return Thread.ofPlatform()
-        .start(
-            () -> {
-              try (Jedis other = new Jedis(redis.uri(), (int) BOUND.toMillis())) {
-                while (!end.isDone()) {
-                  other.sendCommand(() -> "DEBUG".getBytes(UTF_8), "SLEEP", "0.01");
-                }
-              }
-            });
+        .start(() -> {
+          try (Jedis other = new Jedis(redis.uri(), (int) BOUND.toMillis())) {
+            while (!end.isDone()) {
+              other.sendCommand(() -> "DEBUG".getBytes(UTF_8), "SLEEP", "0.01");
+            }
+          }
+        });
   }
 
   private RedisStore connect(boolean hasTls) {

@@ -127,11 +127,10 @@ class CombinerTest {
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     Thread waits =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  call(combiner, 1);
-                  interrupted.complete(Thread.currentThread().isInterrupted());
-                });
+            .start(() -> {
+              call(combiner, 1);
+              interrupted.complete(Thread.currentThread().isInterrupted());
+            });
     awaitWaiting(combiner, 1);
     waits.interrupt();
     firstMayEnd.countDown();
@@ -375,14 +374,13 @@ class CombinerTest {
             threads);
     List<CompletableFuture<Void>> callers =
         IntStream.range(0, 16)
-            .mapToObj(
-                caller ->
-                    CompletableFuture.runAsync(
-                        () ->
-                            IntStream.range(0, 2_000)
-                                .map(i -> caller * 10_000 + i)
-                                .forEach(i -> assertThat(either(combiner, i)).isEqualTo(2 * i)),
-                        threads))
+            .mapToObj(caller ->
+                CompletableFuture.runAsync(
+                    () ->
+                        IntStream.range(0, 2_000)
+                            .map(i -> caller * 10_000 + i)
+                            .forEach(i -> assertThat(either(combiner, i)).isEqualTo(2 * i)),
+                    threads))
             .toList();
 
     callers.forEach(CompletableFuture::join);

@@ -182,12 +182,11 @@ final class DataLossWatchIT {
     AtomicInteger failed = new AtomicInteger();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (int i = 0; i < 8; i++) {
-        threads.execute(
-            () -> {
-              while (isBusy.get()) {
-                (one.tryToRaise("n") ? done : failed).incrementAndGet();
-              }
-            });
+        threads.execute(() -> {
+          while (isBusy.get()) {
+            (one.tryToRaise("n") ? done : failed).incrementAndGet();
+          }
+        });
       }
       try {
         awaitMore(done, 500);

@@ -235,10 +235,8 @@ final class ElectedServersIT {
   void polledRead_withANewReplyAtASealedMaster_goesToTheNextOne() {
     seal();
     assertThat(
-            acrossHandover(
-                () ->
-                    Polling.get(
-                        () -> store.call(it -> it.hmget(RedisStore.POSITION_KEY, "epoch")))))
+            acrossHandover(() ->
+                Polling.get(() -> store.call(it -> it.hmget(RedisStore.POSITION_KEY, "epoch")))))
         .isEqualTo(List.of("2"));
   }
 
@@ -343,11 +341,10 @@ final class ElectedServersIT {
     assertThat(store.scripts().runWithRetries(COUNT)).isCompletedWithValue(1L);
     int before = election.roundTrips.get();
     List<Object> results = new ArrayList<>();
-    CallBatch.include(
-        () -> {
-          CallBatch.later(() -> store.scripts().run(COUNT).thenAccept(results::add), callbacks);
-          store.scripts().runWithRetries(COUNT).thenAccept(it -> results.add("sent " + it));
-        });
+    CallBatch.include(() -> {
+      CallBatch.later(() -> store.scripts().run(COUNT).thenAccept(results::add), callbacks);
+      store.scripts().runWithRetries(COUNT).thenAccept(it -> results.add("sent " + it));
+    });
 
     assertThat(results).containsExactly("sent 2", 3L);
     assertThat(election.roundTrips).hasValue(before + 1);

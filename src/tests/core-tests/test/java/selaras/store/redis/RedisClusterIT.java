@@ -294,10 +294,9 @@ class RedisClusterIT {
     cluster.server(0).kill();
     long killed = System.nanoTime();
     Duration first =
-        timeOf(
-            () ->
-                assertThatThrownBy(() -> one.produce(queue, "lost", Optional.empty()))
-                    .isInstanceOf(StoreUnavailableException.class));
+        timeOf(() ->
+            assertThatThrownBy(() -> one.produce(queue, "lost", Optional.empty()))
+                .isInstanceOf(StoreUnavailableException.class));
     assertThat(first).isLessThan(CALL);
     eventually("the queue goes on", () -> one.produceOnce(queue, "2", "again"));
     System.out.printf(
@@ -354,10 +353,9 @@ class RedisClusterIT {
     one.produce(queue, "1", Optional.empty());
     cluster.server(1).kill();
     Duration first =
-        timeOf(
-            () ->
-                assertThatThrownBy(() -> one.produce(queue, "2", Optional.empty()))
-                    .isInstanceOf(StoreUnavailableException.class));
+        timeOf(() ->
+            assertThatThrownBy(() -> one.produce(queue, "2", Optional.empty()))
+                .isInstanceOf(StoreUnavailableException.class));
     assertThat(first).isLessThan(CALL);
 
     cluster.server(1).start();
@@ -391,10 +389,9 @@ class RedisClusterIT {
   }
 
   private static Duration timeOfFailure(RedisBackedNode node, String queue) {
-    return timeOf(
-        () ->
-            assertThatThrownBy(() -> node.produce(queue, "2", Optional.empty()))
-                .isInstanceOf(StoreUnavailableException.class));
+    return timeOf(() ->
+        assertThatThrownBy(() -> node.produce(queue, "2", Optional.empty()))
+            .isInstanceOf(StoreUnavailableException.class));
   }
 
   @Test
@@ -403,16 +400,15 @@ class RedisClusterIT {
     List<String> produced = new ArrayList<>();
     AtomicBoolean moved = new AtomicBoolean();
     var producer =
-        CompletableFuture.runAsync(
-            () -> {
-              int after = 0;
-              for (int i = 0; after < 20; i++) {
-                String body = Integer.toString(i);
-                eventually("message " + body, () -> one.produceOnce(queue, body, "m" + body));
-                produced.add(body);
-                after += moved.get() ? 1 : 0;
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          int after = 0;
+          for (int i = 0; after < 20; i++) {
+            String body = Integer.toString(i);
+            eventually("message " + body, () -> one.produceOnce(queue, body, "m" + body));
+            produced.add(body);
+            after += moved.get() ? 1 : 0;
+          }
+        });
     Eventually.holds("some are there", () -> two.admin.stats(queue).depth() > 20);
     cluster.move(JedisClusterCRC16.getSlot(partitionKey(queue)), 2, 1);
     moved.set(true);
@@ -505,11 +501,10 @@ class RedisClusterIT {
     one.store.scripts().runAndWait(FenceCalls.show(show, "{moving}:fence", "7"));
     assertThat(keysIn(slot, from)).containsExactly(key);
     assertThat(value("{moving}:fence")).isEqualTo("7");
-    assertThatThrownBy(
-            () ->
-                one.store
-                    .scripts()
-                    .runAndWait(FenceCalls.show(show, "{moving}:x", "7").key("OTHER", key)))
+    assertThatThrownBy(() ->
+            one.store
+                .scripts()
+                .runAndWait(FenceCalls.show(show, "{moving}:x", "7").key("OTHER", key)))
         .isInstanceOfSatisfying(
             StoreUnavailableException.class, e -> assertThat(e.mayHaveHappened()).isFalse());
 

@@ -157,17 +157,16 @@ class RedisSentinelIT {
     List<String> acknowledged = new ArrayList<>();
     try (RedisBackedNode careful = new RedisBackedNode("node-3", keys(2))) {
       var producer =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  for (int i = 0; ; i++) {
-                    careful.produceOnce("careful", "" + i, "careful-" + i);
-                    acknowledged.add("" + i);
-                  }
-                } catch (StoreUnavailableException killed) {
-                  // the message without an acknowledgement may be in the queue or not
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              for (int i = 0; ; i++) {
+                careful.produceOnce("careful", "" + i, "careful-" + i);
+                acknowledged.add("" + i);
+              }
+            } catch (StoreUnavailableException killed) {
+              // the message without an acknowledgement may be in the queue or not
+            }
+          });
       Eventually.holds("some are there", () -> one.admin.stats("careful").depth() > 200);
       master.kill();
       producer.join();

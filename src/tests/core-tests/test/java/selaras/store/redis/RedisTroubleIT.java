@@ -156,7 +156,8 @@ class RedisTroubleIT {
         local function now() local time = redis.call('TIME') return time[1] + time[2] / 1e6 end
         local done = now() + 0.8
         repeat until now() >= done
-        return #ARGV[1]""";
+        return #ARGV[1]\
+        """;
     try (RealRedis redis = RealRedis.inMemory();
         RedisStore store = store(redis.uri().toString(), 0)) {
       List<String> key = List.of("k");

@@ -144,7 +144,8 @@ class RoundTripTest {
     assertThat(ScriptCall.valuesOf(calls))
         .containsExactly(
             """
-          {"max":3,"calls":2,"key_names":["ONE",false],"value_names":["x",2,"y",1]}""",
+            {"max":3,"calls":2,"key_names":["ONE",false],"value_names":["x",2,"y",1]}\
+            """,
             1,
             2,
             4,

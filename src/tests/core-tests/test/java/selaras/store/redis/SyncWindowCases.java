@@ -244,13 +244,12 @@ abstract class SyncWindowCases {
     long before = rewrites();
     var isDone = new AtomicBoolean();
     var load =
-        world.start(
-            () -> {
-              while (!isDone.get()) {
-                node.scripts().runAndWait(COUNT);
-              }
-              return true;
-            });
+        world.start(() -> {
+          while (!isDone.get()) {
+            node.scripts().runAndWait(COUNT);
+          }
+          return true;
+        });
     Eventually.holds("it rewrites", () -> rewrites() >= before + 2 || load.isDone());
     isDone.set(true);
     load.join();

@@ -16,11 +16,10 @@ class FailoverQueueTest {
     var queue = new FailoverQueue();
     var blocked = new CompletableFuture<Void>();
     var master = new CompletableFuture<Void>();
-    queue.execute(
-        () -> {
-          blocked.complete(null);
-          master.join();
-        });
+    queue.execute(() -> {
+      blocked.complete(null);
+      master.join();
+    });
     blocked.join();
     Queue<Integer> ran = new ConcurrentLinkedQueue<>();
     List<Integer> queued = IntStream.range(0, FailoverQueue.CAPACITY).boxed().toList();

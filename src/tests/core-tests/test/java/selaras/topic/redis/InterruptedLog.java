@@ -45,10 +45,9 @@ final class InterruptedLog implements TopicLog {
 
   private <T> T step(Supplier<T> step) {
     if (stepsLeft-- == 0) {
-      lateSteps.add(
-          () -> {
-            T unused = step.get();
-          });
+      lateSteps.add(() -> {
+        T unused = step.get();
+      });
       throw new Death();
     }
     return step.get();

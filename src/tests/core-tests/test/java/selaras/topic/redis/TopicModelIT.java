@@ -133,12 +133,11 @@ final class TopicModelIT {
           new NewMessage("" + number, Optional.of(key), Duration.ZERO, Optional.empty())
               .withProperties(Map.of("colour", MessageProperty.string(colour)));
       if (node.publish(message) instanceof ProduceOutcome.Produced) {
-        subscribed.forEach(
-            (queue, wanted) -> {
-              if (wanted.isEmpty() || wanted.equals(colour)) {
-                add(expected, queue, key, message.body());
-              }
-            });
+        subscribed.forEach((queue, wanted) -> {
+          if (wanted.isEmpty() || wanted.equals(colour)) {
+            add(expected, queue, key, message.body());
+          }
+        });
       }
     }
 

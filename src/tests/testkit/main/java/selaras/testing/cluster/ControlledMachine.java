@@ -96,10 +96,8 @@ final class ControlledMachine {
   void signalNode(String signal) {
     machine
         .process("node")
-        .ifPresent(
-            node ->
-                Processes.run(
-                    new ProcessBuilder("sh", "-c", "kill -" + signal + " " + node.pid())));
+        .ifPresent(node ->
+            Processes.run(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + node.pid())));
   }
 
   void switchOff() {

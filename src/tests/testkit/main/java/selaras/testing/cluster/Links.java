@@ -34,15 +34,12 @@ public final class Links {
    */
   public String nodesSeenBy(int self) {
     return TestCluster.NODES.stream()
-        .map(
-            node ->
-                "node-%d=127.0.0.1:%d:%d"
-                    .formatted(
-                        node,
-                        httpPort + node - 1,
-                        node == self
-                            ? raftPort + node - 1
-                            : relays.get(new Way(self, node)).port()))
+        .map(node ->
+            "node-%d=127.0.0.1:%d:%d"
+                .formatted(
+                    node,
+                    httpPort + node - 1,
+                    node == self ? raftPort + node - 1 : relays.get(new Way(self, node)).port()))
         .collect(Collectors.joining(","));
   }
 

@@ -55,14 +55,14 @@ public final class WallClocks {
    */
   private String launcher(Path java) {
     return """
-        #!/bin/sh
-        if [ -n "$NODE_ID" ]; then
-          # without the last one a JVM spins in timed waits
-          export LD_PRELOAD=%s FAKETIME_TIMESTAMP_FILE=%s/$NODE_ID FAKETIME_CACHE_DURATION=1 \\
-            FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
-        fi
-        exec %s "$@"
-        """
+    #!/bin/sh
+    if [ -n "$NODE_ID" ]; then
+      # without the last one a JVM spins in timed waits
+      export LD_PRELOAD=%s FAKETIME_TIMESTAMP_FILE=%s/$NODE_ID FAKETIME_CACHE_DURATION=1 \\
+        FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
+    fi
+    exec %s "$@"
+    """
         .formatted(library().orElseThrow(), home, java);
   }
 

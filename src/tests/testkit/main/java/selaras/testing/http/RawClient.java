@@ -69,15 +69,14 @@ public final class RawClient implements AutoCloseable {
    */
   public String answer() {
     StringBuilder text = new StringBuilder();
-    act(
-        () -> {
-          while (text.indexOf("\r\n\r\n") < 0) {
-            text.append((char) next());
-          }
-          for (int left = contentLength(text); left > 0; left--) {
-            text.append((char) next());
-          }
-        });
+    act(() -> {
+      while (text.indexOf("\r\n\r\n") < 0) {
+        text.append((char) next());
+      }
+      for (int left = contentLength(text); left > 0; left--) {
+        text.append((char) next());
+      }
+    });
     return text.toString();
   }
 

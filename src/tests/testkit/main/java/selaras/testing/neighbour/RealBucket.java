@@ -28,7 +28,8 @@ public final class RealBucket implements AutoCloseable {
   private static final String IDENTITIES =
       """
       {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
-        "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}"""
+        "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}\
+      """
           .formatted(ACCESS_KEY, SECRET_KEY);
 
   /** The URL of each part of the server. */

@@ -81,24 +81,22 @@ public final class RealRedis implements AutoCloseable {
 
   /** Starts a server with the data of a dump file. Later changes are kept in memory only. */
   public static RealRedis holding(byte[] dump) {
-    return new RealRedis(
-        directory -> {
-          try {
-            Files.write(directory.resolve("dump.rdb"), dump);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          return List.of("--dir", directory.toString(), "--save", "");
-        });
+    return new RealRedis(directory -> {
+      try {
+        Files.write(directory.resolve("dump.rdb"), dump);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return List.of("--dir", directory.toString(), "--save", "");
+    });
   }
 
   /** Starts a server that keeps its data in memory, with additional options. */
   public static RealRedis with(String... options) {
-    return new RealRedis(
-        directory ->
-            Stream.concat(
-                    Stream.of("--dir", directory.toString(), "--save", ""), Arrays.stream(options))
-                .toList());
+    return new RealRedis(directory ->
+        Stream.concat(
+                Stream.of("--dir", directory.toString(), "--save", ""), Arrays.stream(options))
+            .toList());
   }
 
   /**
@@ -106,16 +104,15 @@ public final class RealRedis implements AutoCloseable {
    * to the file.
    */
   public static RealRedis sentinel(String... lines) {
-    return new RealRedis(
-        directory -> {
-          Path file = directory.resolve("sentinel.conf");
-          try {
-            Files.write(file, List.of(lines));
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          return List.of(file.toString(), "--sentinel");
-        });
+    return new RealRedis(directory -> {
+      Path file = directory.resolve("sentinel.conf");
+      try {
+        Files.write(file, List.of(lines));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return List.of(file.toString(), "--sentinel");
+    });
   }
 
   public int port() {

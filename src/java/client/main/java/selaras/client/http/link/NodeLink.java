@@ -177,12 +177,11 @@ final class NodeLink implements Carrier {
     exchange.written(next -> write(WebSockets.BINARY, FrameCodec.encode(next.apply(id))));
     exchange
         .response()
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null && calls.remove(id) != null) {
-                write(WebSockets.BINARY, FrameCodec.encode(new Frame.Cancel(id)));
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure != null && calls.remove(id) != null) {
+            write(WebSockets.BINARY, FrameCodec.encode(new Frame.Cancel(id)));
+          }
+        });
     return true;
   }
 

@@ -83,13 +83,12 @@ final class TlsConduit implements Conduit {
     continueHandshake();
     while (isShakingHands() || outgoing.hasRemaining()) {
       wait.until(channel, outgoing.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-      inTurn(
-          () -> {
-            continueHandshake();
-            if (!read(early) || early.position() > 0) {
-              throw new EOFException("the connection ended during the TLS handshake");
-            }
-          });
+      inTurn(() -> {
+        continueHandshake();
+        if (!read(early) || early.position() > 0) {
+          throw new EOFException("the connection ended during the TLS handshake");
+        }
+      });
     }
   }
 

@@ -109,12 +109,11 @@ final class Connection implements Carrier {
     current.set(use);
     exchange
         .response()
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null && current.compareAndSet(use, null)) {
-                close();
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure != null && current.compareAndSet(use, null)) {
+            close();
+          }
+        });
     try {
       if (!write(use)) {
         watchFor(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
@@ -184,11 +183,10 @@ final class Connection implements Carrier {
         .events
         .apply(events.get())
         .thenRun(() -> resume(use, response, isOpen))
-        .exceptionally(
-            failure -> {
-              fail(failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          fail(failure);
+          return null;
+        });
   }
 
   private void resume(Use use, Optional<Response> response, boolean isOpen) {

@@ -163,13 +163,12 @@ public final class ConnectionPool implements AutoCloseable {
   private synchronized List<Exchange> dialFailed() {
     List<Exchange> failed = new ArrayList<>();
     if (dials.finish()) {
-      groups.forEach(
-          (name, group) -> {
-            if (ready(name, group) > 0) {
-              failed.addAll(group.line);
-              group.line.clear();
-            }
-          });
+      groups.forEach((name, group) -> {
+        if (ready(name, group) > 0) {
+          failed.addAll(group.line);
+          group.line.clear();
+        }
+      });
     }
     return failed;
   }

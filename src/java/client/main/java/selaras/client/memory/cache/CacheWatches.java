@@ -95,14 +95,13 @@ public final class CacheWatches {
 
   /** Sends the responses that are due. */
   public void advance(long now) {
-    watches.forEach(
-        (id, watch) -> {
-          if (watch.poll != null && (watch.poll.due <= now || !watch.notices.isEmpty())) {
-            watch.leaseEnd = now + LEASE_MILLIS;
-            watch.poll.answer.complete(Reply.success(news(id, watch)));
-            watch.poll = null;
-          }
-        });
+    watches.forEach((id, watch) -> {
+      if (watch.poll != null && (watch.poll.due <= now || !watch.notices.isEmpty())) {
+        watch.leaseEnd = now + LEASE_MILLIS;
+        watch.poll.answer.complete(Reply.success(news(id, watch)));
+        watch.poll = null;
+      }
+    });
     List<StrictWrite> due = writes.stream().filter(write -> dueOf(write) <= now).toList();
     writes.removeAll(due);
     due.forEach(write -> write.answer.complete(write.reply));

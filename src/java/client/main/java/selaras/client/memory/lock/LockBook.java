@@ -55,11 +55,10 @@ public final class LockBook {
         .filter(part -> part.resource().equals(wanted.resource()))
         .filter(part -> part.permits() != wanted.permits())
         .findFirst()
-        .ifPresent(
-            part -> {
-              String use = part.type().equals("semaphore") ? "a semaphore" : "a lock";
-              throw new Refusal(409, "permits differ", wanted.resource() + ": in use as " + use);
-            });
+        .ifPresent(part -> {
+          String use = part.type().equals("semaphore") ? "a semaphore" : "a lock";
+          throw new Refusal(409, "permits differ", wanted.resource() + ": in use as " + use);
+        });
   }
 
   private List<LockRequest> holdersOf(String resource) {

@@ -58,13 +58,12 @@ public final class InMemorySubscription implements Dialogue {
   @Override
   public void say(String json) {
     JsonObject note = JsonParser.parseString(json).getAsJsonObject();
-    steps.execute(
-        () -> {
-          entries(note, "credit").forEach(it -> spend(it.getAsJsonObject()));
-          entries(note, "end").forEach(it -> end(it.getAsJsonObject()));
-          entries(note, "drop").forEach(it -> queues.remove(it.getAsInt()));
-          entries(note, "drop").forEach(it -> numbers.remove(it.getAsInt()));
-        });
+    steps.execute(() -> {
+      entries(note, "credit").forEach(it -> spend(it.getAsJsonObject()));
+      entries(note, "end").forEach(it -> end(it.getAsJsonObject()));
+      entries(note, "drop").forEach(it -> queues.remove(it.getAsInt()));
+      entries(note, "drop").forEach(it -> numbers.remove(it.getAsInt()));
+    });
   }
 
   private static List<JsonElement> entries(JsonObject note, String field) {
@@ -172,12 +171,11 @@ public final class InMemorySubscription implements Dialogue {
 
   @Override
   public void endWait() {
-    steps.execute(
-        () -> {
-          isEnding = true;
-          List.copyOf(open.keySet()).forEach(this::endGrant);
-          endIfIdle();
-        });
+    steps.execute(() -> {
+      isEnding = true;
+      List.copyOf(open.keySet()).forEach(this::endGrant);
+      endIfIdle();
+    });
   }
 
   private void endIfIdle() {

@@ -81,12 +81,11 @@ final class Audit {
 
   /** Compares with a leader that this node has met again after an absence. */
   void releaseHeld() {
-    held.ifPresent(
-        leader -> {
-          compareWith(leader);
-          admittedAt = System.nanoTime();
-          held = Optional.empty();
-        });
+    held.ifPresent(leader -> {
+      compareWith(leader);
+      admittedAt = System.nanoTime();
+      held = Optional.empty();
+    });
   }
 
   /**

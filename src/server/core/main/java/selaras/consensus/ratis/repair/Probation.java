@@ -54,10 +54,9 @@ final class Probation {
       request.getCommitInfosList().stream()
           .mapToLong(CommitInfoProto::getCommitIndex)
           .max()
-          .ifPresent(
-              commit ->
-                  floor.heardLeader(
-                      request.getLeaderTerm(), commit, request.getPreviousLog().getIndex()));
+          .ifPresent(commit ->
+              floor.heardLeader(
+                  request.getLeaderTerm(), commit, request.getPreviousLog().getIndex()));
     }
   }
 

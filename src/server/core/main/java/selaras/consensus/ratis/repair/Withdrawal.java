@@ -65,14 +65,13 @@ public final class Withdrawal implements AutoCloseable {
       Thread.ofPlatform()
           .daemon()
           .name("raft-withdrawal")
-          .start(
-              () -> {
-                stopServer.run();
-                preparation.run();
-                if (closed.getCount() > 0) {
-                  restartDue.complete(null);
-                }
-              });
+          .start(() -> {
+            stopServer.run();
+            preparation.run();
+            if (closed.getCount() > 0) {
+              restartDue.complete(null);
+            }
+          });
     }
   }
 

@@ -32,15 +32,14 @@ public record StoredMembers(long index, int checksum) {
 
   private static String text(List<RaftPeerProto> peers) {
     return peers.stream()
-        .map(
-            peer ->
-                String.join(
-                    " ",
-                    peer.getId().toStringUtf8(),
-                    peer.getAddress(),
-                    peer.getClientAddress(),
-                    Integer.toString(peer.getPriority()),
-                    Integer.toString(peer.getStartupRoleValue())))
+        .map(peer ->
+            String.join(
+                " ",
+                peer.getId().toStringUtf8(),
+                peer.getAddress(),
+                peer.getClientAddress(),
+                Integer.toString(peer.getPriority()),
+                Integer.toString(peer.getStartupRoleValue())))
         .sorted()
         .collect(Collectors.joining(",", "", ";"));
   }

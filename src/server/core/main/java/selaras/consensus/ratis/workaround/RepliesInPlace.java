@@ -93,11 +93,10 @@ public final class RepliesInPlace implements ClientInterceptor {
       earlier =
           earlier
               .thenRunAsync(step, MAY_BLOCK)
-              .exceptionally(
-                  failure -> {
-                    LOG.log(Level.WARNING, "the reply of a follower was not handled", failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                LOG.log(Level.WARNING, "the reply of a follower was not handled", failure);
+                return null;
+              });
     }
   }
 }

@@ -75,13 +75,9 @@ public final class RedisJobDetails implements JobDetails.Reader {
           Futures.await(calls.archivePage(reply.getFirst()))
               .job(id)
               .map(ArchivedJob::more)
-              .map(
-                  it ->
-                      details(
-                          name,
-                          it.getOrDefault("attempts", "[]"),
-                          it.getOrDefault("joins", ""),
-                          ""));
+              .map(it ->
+                  details(
+                      name, it.getOrDefault("attempts", "[]"), it.getOrDefault("joins", ""), ""));
       default -> Optional.of(details(name, reply.get(0), reply.get(1), reply.get(2)));
     };
   }

@@ -55,11 +55,10 @@ public final class RedisJobListing implements JobListing {
     List<JobSource> sources =
         partitionsOf(queues).stream()
             .map(it -> new ListingScope(calls, it, filter, merge.newest()))
-            .map(
-                it ->
-                    new ResidentSources(it, new ArchiveSources(it, jobs))
-                        .all()
-                        .with(gaps, it.partition().queue()))
+            .map(it ->
+                new ResidentSources(it, new ArchiveSources(it, jobs))
+                    .all()
+                    .with(gaps, it.partition().queue()))
             .toList();
     return merge.run(sources, searchTime);
   }

@@ -51,14 +51,12 @@ public record CatalogEntry(QueueDefinition definition, boolean deleting) {
     List<String> words = new ArrayList<>(write(POSITIONAL, values));
     JobPolicy jobs = definition.policy().jobs();
     boolean isMarked = jobs.isPromised() && jobs.retention().toMillis() == DEFAULT_JOB_MILLIS;
-    BY_KEY.forEach(
-        (key, options) -> {
-          if (options.stream().anyMatch(values::isOn)) {
-            String mark =
-                isMarked && options.contains(QueueOption.JOB_RETENTION_MS) ? PROMISED : "";
-            words.add(key + "=" + String.join(",", write(options, values)) + mark);
-          }
-        });
+    BY_KEY.forEach((key, options) -> {
+      if (options.stream().anyMatch(values::isOn)) {
+        String mark = isMarked && options.contains(QueueOption.JOB_RETENTION_MS) ? PROMISED : "";
+        words.add(key + "=" + String.join(",", write(options, values)) + mark);
+      }
+    });
     new TreeMap<>(definition.properties())
         .forEach((name, value) -> words.add(PROPERTY + encode(name) + "=" + encode(value)));
     return String.join(" ", words);

@@ -115,10 +115,9 @@ public final class DefinitionCache {
     Map<String, String> texts = catalog.get();
     entries.keySet().retainAll(texts.keySet());
     Map<String, CatalogEntry> all = new LinkedHashMap<>();
-    texts.forEach(
-        (queue, text) ->
-            put(new ReadStart(queue, before.getOrDefault(queue, 0L), nanos), text)
-                .ifPresent(entry -> all.put(queue, entry)));
+    texts.forEach((queue, text) ->
+        put(new ReadStart(queue, before.getOrDefault(queue, 0L), nanos), text)
+            .ifPresent(entry -> all.put(queue, entry)));
     return all;
   }
 
@@ -152,14 +151,13 @@ public final class DefinitionCache {
   private <T> CompletableFuture<T> attempt(
       String queue, Function<VersionCheck, CompletableFuture<T>> call, int attempt) {
     return call.apply(checkFor(queue, attempt))
-        .exceptionallyCompose(
-            failure -> {
-              if (Futures.causeOf(failure) instanceof StaleVersionException stale) {
-                sawVersion(queue, stale.current());
-                return attempt(queue, call, attempt + 1);
-              }
-              return CompletableFuture.failedFuture(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          if (Futures.causeOf(failure) instanceof StaleVersionException stale) {
+            sawVersion(queue, stale.current());
+            return attempt(queue, call, attempt + 1);
+          }
+          return CompletableFuture.failedFuture(failure);
+        });
   }
 
   private VersionCheck checkFor(String queue, int attempt) {

@@ -39,12 +39,11 @@ public final class MissingTopics {
   /** Returns what they have discarded, sorted by name. */
   public synchronized Map<String, Discards> discards() {
     Map<String, Discards> all = new TreeMap<>();
-    topics.forEach(
-        (topic, seen) -> {
-          long agoMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - seen.atNanos);
-          var tally = new Discards.Tally(seen.count, agoMs);
-          all.put(topic, new Discards(Map.of(DiscardCause.NO_SUBSCRIPTION, tally)));
-        });
+    topics.forEach((topic, seen) -> {
+      long agoMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - seen.atNanos);
+      var tally = new Discards.Tally(seen.count, agoMs);
+      all.put(topic, new Discards(Map.of(DiscardCause.NO_SUBSCRIPTION, tally)));
+    });
     return all;
   }
 }

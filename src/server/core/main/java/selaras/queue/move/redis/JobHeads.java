@@ -35,15 +35,14 @@ public final class JobHeads {
       byPage.computeIfAbsent((String) reply.get(1), any -> new HashMap<>()).put(ids.get(i), reply);
     }
     Map<String, JobHead> heads = new HashMap<>();
-    byPage.forEach(
-        (name, its) -> {
-          if (name.isEmpty()) {
-            its.forEach((id, reply) -> heads.put(id, resident(reply)));
-          } else {
-            ArchivePage page = Futures.await(ArchivePage.read(pages, name));
-            its.forEach((id, reply) -> heads.put(id, archived(page, id, reply)));
-          }
-        });
+    byPage.forEach((name, its) -> {
+      if (name.isEmpty()) {
+        its.forEach((id, reply) -> heads.put(id, resident(reply)));
+      } else {
+        ArchivePage page = Futures.await(ArchivePage.read(pages, name));
+        its.forEach((id, reply) -> heads.put(id, archived(page, id, reply)));
+      }
+    });
     return heads;
   }
 

@@ -84,11 +84,9 @@ public final class RedisQueueControls implements QueueControls {
     long millis = time.toMillis();
     requireStoppable(queue);
     Optional<QueueDefinition> known = catalog.latest(queue);
-    known.ifPresent(
-        definition ->
-            key.ifPresentOrElse(
-                its -> holdKey(queue, definition, its, millis),
-                () -> stop(queue, definition, millis)));
+    known.ifPresent(definition ->
+        key.ifPresentOrElse(
+            its -> holdKey(queue, definition, its, millis), () -> stop(queue, definition, millis)));
     return known.isPresent();
   }
 
@@ -143,15 +141,14 @@ public final class RedisQueueControls implements QueueControls {
 
   private CancelOutcome cancel(
       List<Partition> partitions, ScriptCall which, Optional<String> requestId) {
-    return cancellations.run(
-        () -> {
-          TreeSet<CancelOutcome> outcomes = new TreeSet<>(Set.of(CancelOutcome.NOT_FOUND));
-          PartitionCalls.inTurn(
-              partitions,
-              () -> outcomes.contains(CancelOutcome.CANCELLED),
-              partition -> outcomes.add(cancelIn(partition, which, requestId)));
-          return outcomes.first();
-        });
+    return cancellations.run(() -> {
+      TreeSet<CancelOutcome> outcomes = new TreeSet<>(Set.of(CancelOutcome.NOT_FOUND));
+      PartitionCalls.inTurn(
+          partitions,
+          () -> outcomes.contains(CancelOutcome.CANCELLED),
+          partition -> outcomes.add(cancelIn(partition, which, requestId)));
+      return outcomes.first();
+    });
   }
 
   private CancelOutcome cancelIn(
@@ -185,10 +182,9 @@ public final class RedisQueueControls implements QueueControls {
         scripts
             .run(IN_TWO_SLOTS)
             .thenApply(reply -> true)
-            .exceptionallyCompose(
-                failure ->
-                    RedisScripts.isCrossSlot(failure)
-                        ? CompletableFuture.completedFuture(false)
-                        : CompletableFuture.failedFuture(failure)));
+            .exceptionallyCompose(failure ->
+                RedisScripts.isCrossSlot(failure)
+                    ? CompletableFuture.completedFuture(false)
+                    : CompletableFuture.failedFuture(failure)));
   }
 }

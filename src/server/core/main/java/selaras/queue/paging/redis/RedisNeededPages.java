@@ -53,10 +53,8 @@ public final class RedisNeededPages implements NeededPages {
     Set<PageName> names = new LinkedHashSet<>();
     List<String> keys =
         partitions.get().stream()
-            .flatMap(
-                it ->
-                    Stream.of(
-                        PartitionKeys.part(it, "pages"), PartitionKeys.part(it, "archive:pages")))
+            .flatMap(it ->
+                Stream.of(PartitionKeys.part(it, "pages"), PartitionKeys.part(it, "archive:pages")))
             .toList();
     Futures.inGroups(
             keys,

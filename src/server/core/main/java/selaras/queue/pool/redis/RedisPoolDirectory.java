@@ -90,12 +90,11 @@ public final class RedisPoolDirectory implements PoolDirectory {
   private void write(PoolDescription pool) {
     ScriptCall call = call().data("id", pool.id()).data("pool", GSON.toJson(pool));
     Futures.begun(() -> scripts.runWithRetries(call))
-        .whenComplete(
-            (reply, failure) -> {
-              if (!writing.remove(pool.id(), pool)) {
-                write(writing.get(pool.id()));
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (!writing.remove(pool.id(), pool)) {
+            write(writing.get(pool.id()));
+          }
+        });
   }
 
   @Override

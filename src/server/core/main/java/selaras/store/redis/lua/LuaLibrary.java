@@ -116,16 +116,14 @@ public final class LuaLibrary {
     }
     NavigableMap<Integer, String> starts =
         standalone
-            .map(
-                it ->
-                    PLAIN.contains(it) ? new TreeMap<>(Map.of(1, it)) : join(List.of(it)).starts())
+            .map(it ->
+                PLAIN.contains(it) ? new TreeMap<>(Map.of(1, it)) : join(List.of(it)).starts())
             .orElse(ALL.starts());
-    return places.replaceAll(
-        place -> {
-          int line = Integer.parseInt(place.group(1)) - 1; // the first line has the flags
-          var file = starts.floorEntry(line);
-          return file == null ? "$0" : file.getValue() + ".lua:" + (line - file.getKey() + 1);
-        });
+    return places.replaceAll(place -> {
+      int line = Integer.parseInt(place.group(1)) - 1; // the first line has the flags
+      var file = starts.floorEntry(line);
+      return file == null ? "$0" : file.getValue() + ".lua:" + (line - file.getKey() + 1);
+    });
   }
 
   /**

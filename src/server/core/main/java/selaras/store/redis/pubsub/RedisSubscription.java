@@ -161,10 +161,9 @@ public final class RedisSubscription implements AutoCloseable {
   private void heartbeat(Connection current) {
     long now = System.nanoTime();
     Optional<String> carried = listener.heartbeat();
-    carried.ifPresent(
-        text ->
-            store.publishByEach(
-                current.heartbeatChannel, servers -> HeartbeatCounter.message(now, servers, text)));
+    carried.ifPresent(text ->
+        store.publishByEach(
+            current.heartbeatChannel, servers -> HeartbeatCounter.message(now, servers, text)));
     boolean isDeaf =
         current.unconfirmed.incrementAndGet()
             > settings.maxSilence().dividedBy(settings.heartbeat());

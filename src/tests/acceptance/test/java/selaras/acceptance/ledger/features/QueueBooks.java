@@ -129,14 +129,13 @@ final class QueueBooks {
   private void onlyTheLatestReceiptSettles() {
     Map<String, List<Got>> byMessage = deliveries();
     done()
-        .forEach(
-            (id, acks) -> {
-              assertThat(acks).as("settled twice").hasSize(1);
-              List<Got> one = byMessage.get(id);
-              assertThat(one.get(one.size() - 1).delivery)
-                  .as("settled by a stale receipt: " + one + acks)
-                  .isEqualTo(acks.get(0).delivery);
-            });
+        .forEach((id, acks) -> {
+          assertThat(acks).as("settled twice").hasSize(1);
+          List<Got> one = byMessage.get(id);
+          assertThat(one.get(one.size() - 1).delivery)
+              .as("settled by a stale receipt: " + one + acks)
+              .isEqualTo(acks.get(0).delivery);
+        });
   }
 
   /**
@@ -146,21 +145,20 @@ final class QueueBooks {
   private void eachKeyIsInOrder() {
     Map<String, List<Settled>> done = done();
     Map<String, List<Got>> byKey = got.stream().collect(Collectors.groupingBy(Got::key));
-    byKey.forEach(
-        (key, all) -> {
-          Map<Integer, Long> settledAt = new HashMap<>();
-          all.stream()
-              .filter(it -> done.containsKey(it.id))
-              .forEach(it -> settledAt.put(it.n, done.get(it.id).get(0).askedAt));
-          for (Got it : all) {
-            if (it.n > 0) {
-              assertThat(settledAt).as("overtook the one before it: " + it).containsKey(it.n - 1);
-              assertThat(it.gotAt)
-                  .as("overtook the one before it: " + it)
-                  .isGreaterThan(settledAt.get(it.n - 1));
-            }
-          }
-        });
+    byKey.forEach((key, all) -> {
+      Map<Integer, Long> settledAt = new HashMap<>();
+      all.stream()
+          .filter(it -> done.containsKey(it.id))
+          .forEach(it -> settledAt.put(it.n, done.get(it.id).get(0).askedAt));
+      for (Got it : all) {
+        if (it.n > 0) {
+          assertThat(settledAt).as("overtook the one before it: " + it).containsKey(it.n - 1);
+          assertThat(it.gotAt)
+              .as("overtook the one before it: " + it)
+              .isGreaterThan(settledAt.get(it.n - 1));
+        }
+      }
+    });
   }
 
   private Map<String, List<Got>> deliveries() {

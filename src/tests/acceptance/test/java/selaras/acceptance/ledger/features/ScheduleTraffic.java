@@ -117,16 +117,15 @@ final class ScheduleTraffic implements FeatureTraffic {
   @Override
   public void check() {
     System.out.println("schedules: " + produced() + " sent");
-    firstTimes.forEach(
-        (schedule, first) -> {
-          long period = periodOf(schedule).toMillis();
-          List<Long> times = List.copyOf(timesOf("s" + schedule).values());
-          assertThat(times)
-              .as("the times of s%d", schedule)
-              .isEqualTo(Stream.iterate(first, it -> it + period).limit(times.size()).toList());
-          assertThat(first + times.size() * period)
-              .as("the first time that s%d has not sent", schedule)
-              .isGreaterThan(end.toEpochMilli());
-        });
+    firstTimes.forEach((schedule, first) -> {
+      long period = periodOf(schedule).toMillis();
+      List<Long> times = List.copyOf(timesOf("s" + schedule).values());
+      assertThat(times)
+          .as("the times of s%d", schedule)
+          .isEqualTo(Stream.iterate(first, it -> it + period).limit(times.size()).toList());
+      assertThat(first + times.size() * period)
+          .as("the first time that s%d has not sent", schedule)
+          .isGreaterThan(end.toEpochMilli());
+    });
   }
 }

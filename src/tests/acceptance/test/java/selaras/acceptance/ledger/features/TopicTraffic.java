@@ -40,15 +40,14 @@ final class TopicTraffic implements FeatureTraffic {
   @Override
   public void start(Clients producers, Clients consumers) {
     QUEUES.forEach(this::subscribe);
-    KEYS.forEach(
-        key ->
-            producers.repeat(
-                800,
-                round -> {
-                  // two in a row, so that they are forwarded together or could overtake each other
-                  publish(key);
-                  publish(key);
-                }));
+    KEYS.forEach(key ->
+        producers.repeat(
+            800,
+            round -> {
+              // two in a row, so that they are forwarded together or could overtake each other
+              publish(key);
+              publish(key);
+            }));
   }
 
   private void subscribe(String queue) {
@@ -99,9 +98,8 @@ final class TopicTraffic implements FeatureTraffic {
         "the topic is empty",
         PATIENCE,
         () -> selaras.topic(TOPIC).subscriptions().stream().allMatch(it -> it.backlog() == 0));
-    published.forEach(
-        (key, count) ->
-            Eventually.holds("all copies are consumed", PATIENCE, () -> haveArrived(key, count)));
+    published.forEach((key, count) ->
+        Eventually.holds("all copies are consumed", PATIENCE, () -> haveArrived(key, count)));
   }
 
   @Override

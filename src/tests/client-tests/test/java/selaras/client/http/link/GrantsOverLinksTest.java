@@ -62,7 +62,8 @@ final class GrantsOverLinksTest {
       String note =
           """
           {"results": [{"pool": %s, "number": %s, "waited_ms": 0, "next_lease": %d, "responses": [
-            {"queue": "a", "pushed": 1, "status": 200, "body": {"success": true}}]}]}"""
+            {"queue": "a", "pushed": 1, "status": 200, "body": {"success": true}}]}]}\
+          """
               .formatted(json.get("pool"), json.get("number"), lease + 1);
       link.send(new Frame.Note(call, note));
     }
@@ -70,7 +71,8 @@ final class GrantsOverLinksTest {
     void respondWith(String responses) {
       String note =
           """
-          {"results": [{"pool": %s, "number": %s, "waited_ms": 0, "responses": [%s]}]}"""
+          {"results": [{"pool": %s, "number": %s, "waited_ms": 0, "responses": [%s]}]}\
+          """
               .formatted(json.get("pool"), json.get("number"), responses);
       link.send(new Frame.Note(call, note));
     }

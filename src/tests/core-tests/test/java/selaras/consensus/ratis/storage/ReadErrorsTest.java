@@ -15,24 +15,21 @@ final class ReadErrorsTest {
   void transientError_isRetried() throws IOException {
     var attempts = new AtomicInteger();
     String read =
-        Rereading.of(
-            () -> {
-              if (attempts.incrementAndGet() == 1) {
-                throw broken;
-              }
-              return "whole";
-            });
+        Rereading.of(() -> {
+          if (attempts.incrementAndGet() == 1) {
+            throw broken;
+          }
+          return "whole";
+        });
     assertThat(read).isEqualTo("whole");
   }
 
   @Test
   void lastingErrorOnOpen_isDamage_unlessTheProcessIsAtFault() throws IOException {
-    assertThatThrownBy(
-            () ->
-                Rereading.of(
-                    () -> {
-                      throw broken;
-                    }))
+    assertThatThrownBy(() ->
+            Rereading.of(() -> {
+              throw broken;
+            }))
         .isSameAs(broken);
     assertThat(DamagedException.findingOf(broken)).contains("cannot be read");
     var exhausted = new FileSystemException("log", null, "Too many open files");

@@ -45,14 +45,13 @@ final class DurableRepliesTest {
   private CompletableFuture<?> install(boolean isLastPart) {
     InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder();
     request.getSnapshotChunkBuilder().setDone(isLastPart);
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return follower.installSnapshot(request.build());
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return follower.installSnapshot(request.build());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   @Test

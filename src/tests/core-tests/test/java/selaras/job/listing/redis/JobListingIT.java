@@ -96,15 +96,14 @@ class JobListingIT extends ListingFixture {
             1,
             new JobFilter(ALL.states(), 0, Long.MAX_VALUE, "", "no ORDER 12", ""),
             6);
-    counts.forEach(
-        (filter, count) -> {
-          List<Job> expected = all.stream().filter(filter::matches).toList();
-          assertThat(walk(listing, filter, count / 4 + 1, () -> {}))
-              .as("%s", filter)
-              .hasSize(count)
-              .isEqualTo(expected);
-          assertThat(walk(searchingFor(Duration.ZERO), filter, 400, () -> {})).isEqualTo(expected);
-        });
+    counts.forEach((filter, count) -> {
+      List<Job> expected = all.stream().filter(filter::matches).toList();
+      assertThat(walk(listing, filter, count / 4 + 1, () -> {}))
+          .as("%s", filter)
+          .hasSize(count)
+          .isEqualTo(expected);
+      assertThat(walk(searchingFor(Duration.ZERO), filter, 400, () -> {})).isEqualTo(expected);
+    });
     assertThat(walk(listing, ALL, 400, () -> archive(300))).isEqualTo(all);
     assertThat(listing.totals(pages).values()).containsExactly(515L, 35L, 700L, 0L);
   }

@@ -193,9 +193,8 @@ class LuaLibraryTest {
   private static Map<String, List<String>> usesBeyond(String commands, String keys) {
     String allowed = "redis\\.call\\('(?:" + commands + ")'(?:, (?:\\d|p\\.\\w+))+";
     Map<String, List<String>> uses = new TreeMap<>();
-    CODE.forEach(
-        (name, code) ->
-            uses.put(name, matches("\\bp\\.(" + keys + ")\\b", 0, code.replaceAll(allowed, ""))));
+    CODE.forEach((name, code) ->
+        uses.put(name, matches("\\bp\\.(" + keys + ")\\b", 0, code.replaceAll(allowed, ""))));
     uses.values().removeIf(List::isEmpty);
     return uses;
   }
@@ -264,16 +263,13 @@ class LuaLibraryTest {
   @Test
   void membersOfAModule_existInThatModule() {
     List<String> missing = new ArrayList<>();
-    CODE.forEach(
-        (file, code) ->
-            modulesByExpression(file, code)
-                .forEach(
-                    (expression, module) ->
-                        matches("(?<![\\w.])" + Pattern.quote(expression) + "\\.(\\w+)", 1, code)
-                            .stream()
-                            .distinct()
-                            .filter(member -> !defines(CODE.get(module), member))
-                            .forEach(member -> missing.add(file + ": " + module + "." + member))));
+    CODE.forEach((file, code) ->
+        modulesByExpression(file, code)
+            .forEach((expression, module) ->
+                matches("(?<![\\w.])" + Pattern.quote(expression) + "\\.(\\w+)", 1, code).stream()
+                    .distinct()
+                    .filter(member -> !defines(CODE.get(module), member))
+                    .forEach(member -> missing.add(file + ": " + module + "." + member))));
 
     assertThat(missing).isEmpty();
   }

@@ -16,9 +16,8 @@ final class RequireGraph {
   private final Map<String, List<String>> required = new TreeMap<>();
 
   RequireGraph(Map<String, String> codeByFile) {
-    codeByFile.forEach(
-        (file, code) ->
-            required.put(file, REQUIRE.matcher(code).results().map(it -> it.group(1)).toList()));
+    codeByFile.forEach((file, code) ->
+        required.put(file, REQUIRE.matcher(code).results().map(it -> it.group(1)).toList()));
   }
 
   Set<String> reachedFrom(String file) {
@@ -32,11 +31,10 @@ final class RequireGraph {
 
   List<String> edgesInCycles() {
     return required.keySet().stream()
-        .flatMap(
-            file ->
-                required.get(file).stream()
-                    .filter(other -> reachedFrom(other).contains(file))
-                    .map(other -> file + " -> " + other))
+        .flatMap(file ->
+            required.get(file).stream()
+                .filter(other -> reachedFrom(other).contains(file))
+                .map(other -> file + " -> " + other))
         .distinct()
         .toList();
   }

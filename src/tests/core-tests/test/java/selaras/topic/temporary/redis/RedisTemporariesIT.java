@@ -96,11 +96,10 @@ final class RedisTemporariesIT {
   private List<String> lastingKeys() {
     Set<String> keys = node.store.call(client -> client.keys("*temporary*"));
     return keys.stream()
-        .filter(
-            key -> {
-              long left = node.store.call(client -> client.pttl(key));
-              return left == -1 || left > LONG.toMillis();
-            })
+        .filter(key -> {
+          long left = node.store.call(client -> client.pttl(key));
+          return left == -1 || left > LONG.toMillis();
+        })
         .toList();
   }
 
