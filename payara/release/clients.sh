@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # clients.sh [DIRECTORY]: makes the wheel for Python and the archive for npm, by default in target/clients, from where
-# the next build of the release takes them. It needs Python 3.10 with pip, and Node.js 20 with npm.
+# the next build of the release takes them. It needs Python 3.10 with pip, and Node.js 26 with npm.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 mkdir -p "${1:-$root/target/clients}"

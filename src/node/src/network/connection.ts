@@ -76,7 +76,7 @@ export class Connection {
       .unref()
       .once(secureContext ? "secureConnect" : "connect", () => this.connected())
       .on("session", (it: Buffer) => (target.session = it))
-      .on("data", (data) => this.read(data))
+      .on("data", (data: Buffer) => this.read(data))
       .on("end", () => (this.open?.reader.endsWithClose ? this.complete() : this.fail("the connection has ended")))
       .on("error", (error) => this.broke(error))
       .on("close", () => this.fail("the connection has ended"));

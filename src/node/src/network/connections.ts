@@ -32,8 +32,8 @@ export class Connections {
 
   /** @param onStart is called when the request has its connection */
   exchange(request: Request, onStart: () => void): Exchange {
-    let turn!: Turn;
-    const response = new Promise<RawResponse>((resolve, reject) => (turn = { request, onStart, resolve, reject }));
+    const { promise: response, resolve, reject } = Promise.withResolvers<RawResponse>();
+    const turn: Turn = { request, onStart, resolve, reject };
     const line = request.isUrgent ? this.urgent : this.others;
     if (request.waitMs) void this.run(turn);
     else line.add(turn);

@@ -56,7 +56,7 @@ export class Link {
   isBroken = false;
   hasCarried = false;
   private operations = new Set<string>();
-  private welcomed!: { resolve: () => void; reject: (failure: NoResponse) => void };
+  private readonly welcomed = Promise.withResolvers<void>();
   private readonly calls = new Map<number, OpenCall>();
   private readonly frames = new FrameReader();
   private readonly messages = new MessageReader((opcode, payload) => this.received(opcode, payload));
@@ -82,9 +82,9 @@ export class Link {
     private readonly gateway: { requestMaxBytes: number },
     private readonly onRetired: () => void,
   ) {
-    this.welcome = new Promise((resolve, reject) => (this.welcomed = { resolve, reject }));
+    this.welcome = this.welcomed.promise;
     socket
-      .on("data", (data) => this.read(data))
+      .on("data", (data: Buffer) => this.read(data))
       .on("error", (error) => this.fail(error.message))
       .on("end", () => this.fail("the connection has ended"))
       .on("close", () => this.fail("the connection has ended"))

@@ -1,5 +1,5 @@
-// The client side of RFC 6455, as far as a link needs it. Node.js 20 has no WebSocket client, and the one in later
-// versions can neither set a CA certificate nor let the process exit while it is open.
+// The client side of RFC 6455, as far as a link needs it. The WebSocket client of Node.js can neither set a CA
+// certificate nor let the process exit while it is open.
 import { createHash, randomBytes, randomInt } from "node:crypto";
 
 export const BINARY = 2;

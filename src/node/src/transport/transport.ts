@@ -200,7 +200,7 @@ export class Transport {
       const response = await this.awaitToken(Math.min(timeoutMs, end - now()), signal, given)
         .then((token) => {
           hasToken = true;
-          // Spreading objects is slow in Node.js 20, so the paths of frequent calls avoid it.
+          // The paths of frequent calls avoid spreading objects, which is slower.
           const { method, path, body } = request;
           const asked = node.ask({ method, path, body, token, waitMs, isUrgent, onWritten, keep }, course, signal);
           if (isForMaster) router.preferred.refreshIfDue(token);

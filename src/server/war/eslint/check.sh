@@ -13,7 +13,7 @@ skip() {
 }
 
 if [ -e $INSTALLED/passed ] && [ -z "$(find $CONFIGURATION "${SOURCES[@]}" -type f -newer $INSTALLED/passed)" ]; then exit; fi
-node -e 'process.exit(parseInt(process.versions.node) < 18 ? 1 : 0)' 2>/dev/null || skip 'it needs Node.js 18 or newer'
+node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null || skip 'it needs Node.js 26 or newer'
 command -v npm >/dev/null || skip 'it needs npm'
 
 if ! cmp -s $CONFIGURATION/package-lock.json $INSTALLED/package-lock.json; then

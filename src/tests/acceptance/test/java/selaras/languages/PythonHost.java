@@ -45,7 +45,7 @@ enum PythonHost {
   /** The supported versions at both ends, which {@code .ci/clients} installs. */
   enum Python {
     OLDEST("python-tools"),
-    NEWEST("newest-languages");
+    NEWEST("newest-python");
 
     private final Path programs;
 
