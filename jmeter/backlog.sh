@@ -13,7 +13,7 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/backlog.sh >tables.md
-needs wrk, curl, redis-cli, a JDK >= 21, what payara/cluster.sh needs, and 2 GB of disk for each million messages;
+needs wrk, curl, redis-cli, a JDK >= 25, what payara/cluster.sh needs, and 2 GB of disk for each million messages;
 the part rabbitmq needs Maven, RabbitMQ 4 with epmd on the PATH, and 4 GB for each million
 environment (default)
   PARTS ($ALL_PARTS)

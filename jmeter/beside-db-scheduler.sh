@@ -9,7 +9,7 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-db-scheduler.sh >tables.md
-needs curl, redis-server, PostgreSQL, Maven and a JDK >= 21
+needs curl, redis-server, PostgreSQL, Maven and a JDK >= 25
 environment (default)
   TURNS (4)  SECONDS_EACH (3)
   WARM_UP (240)   seconds of load for the outbox; db-scheduler has no nodes to warm up, and gets a quarter

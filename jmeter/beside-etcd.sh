@@ -16,7 +16,7 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/beside-etcd.sh >table.md
-needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 21, and what payara/cluster.sh needs
+needs wrk, etcd (Debian: apt install wrk etcd-server), curl, openssl, a JDK >= 25, and what payara/cluster.sh needs
 environment (default)
   QUICK=1     two minutes instead of twenty, to see that it works; the figures mean little
   TURNS (7)  SECONDS_EACH (3)  of each load

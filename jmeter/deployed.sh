@@ -13,7 +13,7 @@ USUAL_SHAPES='1x1 10x1 10x12 20x40'
 usage() {
   cat <<EOF
 usage: jmeter/deployed.sh >tables.md
-needs Linux, curl, openssl, redis-server, redis-cli, a JDK >= 21 and what cloud.sh needs; for the peers also Maven, and
+needs Linux, curl, openssl, redis-server, redis-cli, a JDK >= 25 and what cloud.sh needs; for the peers also Maven, and
 etcd and RabbitMQ 4 with epmd on the PATH; for the mirror of Artemis, x86-64 and libaio
 environment (default)
   ARCHIVE           the release archive to measure, with its own clients (that of this checkout)

@@ -8,7 +8,7 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/growth.sh >table.md
-needs wrk (Debian: apt install wrk), a JDK >= 21, and what payara/cluster.sh needs
+needs wrk (Debian: apt install wrk), a JDK >= 25, and what payara/cluster.sh needs
 environment (default)
   TURNS (4)  SECONDS_EACH (3)
   LOCKS (10000)  WAITERS (1000)  QUEUES (100): the few

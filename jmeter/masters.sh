@@ -9,7 +9,7 @@ set -euo pipefail
 usage() {
   cat <<EOF
 usage: jmeter/masters.sh >table.md
-needs wrk, redis-server and redis-cli, a JDK >= 21, and what payara/cluster.sh needs
+needs wrk, redis-server and redis-cli, a JDK >= 25, and what payara/cluster.sh needs
 environment (default)
   TURNS (3)  SECONDS_EACH (2)  WARM_UP (12): seconds for each setup
   QUEUES (120)  BATCHES ('1 10 100'): messages in a call

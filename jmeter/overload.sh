@@ -11,7 +11,7 @@ ALL_LOADS='sends failures large locks reconnects'
 usage() {
   cat <<EOF
 usage: jmeter/overload.sh >table.md
-needs curl, redis-server, Maven, a JDK >= 21, and RabbitMQ 4 with epmd on the PATH
+needs curl, redis-server, Maven, a JDK >= 25, and RabbitMQ 4 with epmd on the PATH
 environment (default)
   SECONDS_EACH (60)  how long each overload lasts
   WARM_UP (40)       the seconds of overload that come before, since the code has to be compiled

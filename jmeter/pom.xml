@@ -56,8 +56,7 @@
       <plugin>
         <groupId>com.lazerycode.jmeter</groupId>
         <artifactId>jmeter-maven-plugin</artifactId>
-        <!-- 3.8.0 needs Maven 3.9 -->
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <!-- the other goals need this id -->

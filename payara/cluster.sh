@@ -37,7 +37,7 @@ an empty value removes a saved one
   SELARAS_HOME (.cluster)  HTTP_PORT (8001)  RAFT_PORT (9001)  REDIS_PORT (6379): ports of node-1, Redis
   UP_SECONDS   seconds a start may take (180)
   SELARAS_RECORD  no: never create the class archive in the background
-  JAVA_OPTS    more JVM options      JAVA_HOME  a JDK >= 21; else the newest one found
+  JAVA_OPTS    more JVM options      JAVA_HOME  a JDK >= 25; else the newest one found
   REDIS_URI    a Redis >= 7.0 to use instead of starting one; or REDIS_CLUSTER_NODES, or
                REDIS_SENTINEL_NODES with REDIS_SENTINEL_MASTER: host:port,host:port,...
   REDIS_OPTS   more options of the Redis that up starts, as --appendfsync always

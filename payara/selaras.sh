@@ -19,7 +19,7 @@ environment variables (default)
   SELARAS_DATA   the directory of the node's state (data/ beside bin/)
   LOG_FORMAT     text (default), or json: each line of the log is a JSON object
   SELARAS_RECORD no: never create the class archive in the background
-  JAVA_OPTS      more JVM options      JAVA_HOME  a JDK or JRE >= 21; else the newest one found
+  JAVA_OPTS      more JVM options      JAVA_HOME  a JDK or JRE >= 25; else the newest one found
 EOF
 }
 

@@ -30,8 +30,10 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
-    <!-- In Maven's JVM, javac warms up once for all modules. With a toolchain, it is forked anyway. -->
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- for the adapter and the libraries in it, which run in application servers: Payara Server 6 needs Java 21 -->
+    <embedded.release>21</embedded.release>
+    <!-- in Maven's JVM, javac warms up once for all modules -->
     <compiler.fork>false</compiler.fork>
     <root>${maven.multiModuleProjectDirectory}</root>
     <!-- the JUnit tags of the tests to run and to leave out; see the profiles faults and release -->
@@ -73,14 +75,12 @@
     <maven.javadoc.skip>false</maven.javadoc.skip>
 
     <!-- versions that several modules need; all others stand where they are used -->
-    <payara.version>7.2026.11</payara.version>
+    <payara.version>7.2026.12</payara.version>
     <embedded-redis.version>0.9.1</embedded-redis.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <junit.version>6.1.3</junit.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <surefire.version>3.6.1</surefire.version>
-    <!-- of the toolchain, if Maven runs on an older JDK; see the profile newer-jdk -->
-    <java.program>java</java.program>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <surefire.version>3.7.0</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -99,12 +99,12 @@
       <dependency>
         <groupId>org.eclipse.microprofile.config</groupId>
         <artifactId>microprofile-config-api</artifactId>
-        <version>3.1</version>
+        <version>3.1.3</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.microprofile.health</groupId>
         <artifactId>microprofile-health-api</artifactId>
-        <version>4.0.1</version>
+        <version>4.0.2</version>
       </dependency>
       <dependency>
         <groupId>jakarta.enterprise</groupId>
@@ -126,10 +126,11 @@
         <artifactId>jakarta.json-api</artifactId>
         <version>2.1.3</version>
       </dependency>
+      <!-- the version that Payara contains -->
       <dependency>
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-api</artifactId>
-        <version>1.48.0</version>
+        <version>1.68.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -156,12 +157,12 @@
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
-        <version>1.18.0</version>
+        <version>1.18.1</version>
       </dependency>
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
         <artifactId>shedlock-core</artifactId>
-        <version>7.10.1</version>
+        <version>7.12.0</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -171,22 +172,22 @@
       <dependency>
         <groupId>org.springframework</groupId>
         <artifactId>spring-jdbc</artifactId>
-        <version>7.1.0</version>
+        <version>7.1.1</version>
       </dependency>
       <dependency>
         <groupId>org.springframework</groupId>
         <artifactId>spring-orm</artifactId>
-        <version>7.1.0</version>
+        <version>7.1.1</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
-        <version>2.5.252</version>
+        <version>2.6.260</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-core</artifactId>
-        <version>7.2.0</version>
+        <version>7.2.1</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>
@@ -196,7 +197,7 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -227,6 +228,7 @@
           <configuration>
             <parameters>true</parameters>
             <fork>${compiler.fork}</fork>
+            <executable>${java.home}/bin/javac</executable>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
               <arg>-Werror</arg>
@@ -256,7 +258,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <configuration>
             <outputDirectory>${finished}</outputDirectory>
           </configuration>
@@ -353,12 +355,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
           <configuration>
             <workingDirectory>${root}</workingDirectory>
           </configuration>
@@ -436,30 +438,11 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- It does not declare that it is thread-safe, but it writes its one file for this POM, before the modules are
-           built side by side. So .mvn/jvm.config silences the warning that each module would get. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <!-- if no such JDK is found, the error contains this id -->
-            <id>please-install-a-JDK-21-or-newer,-for-example-Temurin-25</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- writes the POM that is published: with all versions, and without parent, build and tests -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <outputDirectory>${project.build.directory}</outputDirectory>
           <pomElements>
@@ -641,9 +624,10 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- Disabled are checks of style, and three that do not fit this code: it compares by identity on
-                     purpose, it ignores some futures, and Nimbus needs a java.util.Date. -->
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.* -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:JavaUtilDate:OFF -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF -Xep:InlineFormatString:OFF -Xep:JdkObsolete:OFF -Xep:LongDoubleConversion:OFF -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF -Xep:UndefinedEquals:OFF</arg>
+                <!-- Disabled are checks of style, and four that do not fit this code: it compares by identity on
+                     purpose, it ignores some futures, it returns List.of() early without copying its other results,
+                     and Nimbus needs a java.util.Date. -->
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.* -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:JavaUtilDate:OFF -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF -Xep:InlineFormatString:OFF -Xep:JdkObsolete:OFF -Xep:LongDoubleConversion:OFF -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF -Xep:UndefinedEquals:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -659,7 +643,7 @@
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <version>2.53.0</version>
+                  <version>2.54.0</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
@@ -678,16 +662,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- the JDK that runs the build, since the one on the PATH may be older -->
-        <java.program>${java.home}/bin/java</java.program>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -223,13 +223,13 @@ find_java() {
   for JAVA in "${JAVA_HOME:-}/bin/java" "$(command -v java || true)" /usr/lib/jvm/*/bin/java; do
     [ -x "$JAVA" ] || continue
     version=$("$JAVA" -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p')
-    if [ "${version:-0}" -ge 21 ]; then
+    if [ "${version:-0}" -ge 25 ]; then
       JAVA_HOME=$(dirname "$(dirname "$(readlink -f "$JAVA")")")      # the nodes run on the same
       export JAVA_HOME
       return
     fi
   done
-  fail 'no JDK >= 21 found; set JAVA_HOME'
+  fail 'no JDK >= 25 found; set JAVA_HOME'
 }
 
 prepare() { # NAME of the run, SYSTEM... to take down at the end

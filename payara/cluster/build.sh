@@ -38,7 +38,7 @@ is_stale() { # FILE MODULE...
 build_modules() { # ,MODULE...
   [ -n "$1" ] || return 0
   local log=$ROOT/target/build.log start=$SECONDS
-  command -v mvn >/dev/null || fail 'Selaras has to be built: install Maven >= 3.8'
+  command -v mvn >/dev/null || fail 'Selaras has to be built: install Maven >= 3.10'
   command -v java >/dev/null || export JAVA_HOME=${JAVA%/bin/java}
   mkdir -p "$ROOT/target"
   say "build    started; the first one downloads the libraries. Log: $log"

@@ -1,14 +1,13 @@
 # shellcheck shell=bash
-# The class archive. Archived classes halve the processor time of a start; from JDK 25 on the archive also has linked
-# classes and their profiles (JEP 483, 514, 515), so a node is quick from its first calls on. See recording.sh for
-# how it is created.
+# The class archive. Archived classes halve the processor time of a start. The archive also has linked classes and
+# their profiles (JEP 483, 514, 515), so a node is quick from its first calls on. See recording.sh for how it is created.
 
 # Sets CLASS_ARCHIVE, the file for this class path and this JDK, and CLASS_ARCHIVE_OPTIONS, which use it if it is intact.
 choose_class_archive() {
   local key name is_intact=''
   if [ -n "${RECORDED_ARCHIVE:-}" ]; then
     CLASS_ARCHIVE=$RECORDED_ARCHIVE
-    CLASS_ARCHIVE_OPTIONS=("@$HERE/recording.options" "$(recording_option)=$RECORDED_ARCHIVE")
+    CLASS_ARCHIVE_OPTIONS=("@$HERE/recording.options" "-XX:AOTCacheOutput=$RECORDED_ARCHIVE")
     return
   fi
   key=$({
@@ -24,10 +23,8 @@ choose_class_archive() {
   fi
   if [ -z "$is_intact" ]; then
     CLASS_ARCHIVE_OPTIONS=(-Xshare:auto)
-  elif has_profiles; then
-    CLASS_ARCHIVE_OPTIONS=("-XX:AOTCache=$CLASS_ARCHIVE" "@$HERE/archive.options")
   else
-    CLASS_ARCHIVE_OPTIONS=("-XX:SharedArchiveFile=$CLASS_ARCHIVE")
+    CLASS_ARCHIVE_OPTIONS=("-XX:AOTCache=$CLASS_ARCHIVE" "@$HERE/archive.options")
   fi
 }
 
@@ -40,5 +37,3 @@ has_intact_archive() {
   rm -rf "$CLASS_ARCHIVE" 2>/dev/null || true
   return 1
 }
-
-recording_option() { if has_profiles; then say -XX:AOTCacheOutput; else say -XX:ArchiveClassesAtExit; fi; }

@@ -8,7 +8,7 @@ java_version() {
 
 # Sets JAVA to JAVA_HOME's if it is new enough, else to the newest one in the usual places.
 find_java() {
-  local home version newest=20 on_path
+  local home version newest=24 on_path
   JAVA=''
   on_path=$(command -v java || true)
   on_path=$(readlink -f "$on_path" 2>/dev/null || say "$on_path")
@@ -20,8 +20,5 @@ find_java() {
     newest=$version JAVA=$home/bin/java
     [ "$home" != "${JAVA_HOME:-}" ] || break
   done
-  [ -n "$JAVA" ] || fail "no Java >= 21 found; install one (for example from adoptium.net) or set JAVA_HOME"
+  [ -n "$JAVA" ] || fail "no Java >= 25 found; install one (for example from adoptium.net) or set JAVA_HOME"
 }
-
-# has_profiles: whether class archives of this JDK have linked classes and their profiles
-has_profiles() { [ "$(java_version "${JAVA%/bin/java}")" -ge 25 ]; }

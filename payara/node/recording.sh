@@ -141,7 +141,7 @@ await_end() { # PID
 
 end_recording() {
   local status=$? pid children=''
-  # from JDK 25 on, the node starts a second JVM to write the archive
+  # the node starts a second JVM to write the archive
   if kill -STOP "$NODE" 2>/dev/null; then children=$(pgrep -P "$NODE" 2>/dev/null) || true; fi
   for pid in $children $NODE $REDIS $LIFELINE; do kill -9 "$pid" 2>/dev/null || true; done
   rm -rf "$RECORDING"

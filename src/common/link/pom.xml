@@ -14,6 +14,6 @@
   <description>The frames of the link, for the server and the client</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
   </properties>
 </project>

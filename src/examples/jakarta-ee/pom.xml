@@ -10,7 +10,7 @@
 
   <properties>
     <selaras.version>0.11.0</selaras.version>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -50,7 +50,7 @@
     <dependency>
       <groupId>io.rest-assured</groupId>
       <artifactId>rest-assured</artifactId>
-      <version>6.3.0</version>
+      <version>7.0.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -64,21 +64,6 @@
   <build>
     <finalName>shop</finalName>
     <plugins>
-      <!-- finds a JDK 21 or newer, if Maven runs on an older one -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -101,7 +86,7 @@
                 <artifactItem>
                   <groupId>fish.payara.extras</groupId>
                   <artifactId>payara-micro</artifactId>
-                  <version>7.2026.11</version>
+                  <version>7.2026.12</version>
                   <destFileName>payara-micro.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
@@ -118,11 +103,11 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals>

@@ -31,9 +31,9 @@ retry() { # SECONDS COMMAND...
 find_java() {
   local java
   for java in "${JAVA_HOME:-}/bin/java" java /usr/lib/jvm/*/bin/java; do
-    if [[ $("$java" -version 2>&1) =~ version\ \"([0-9]+) ]] && ((BASH_REMATCH[1] >= 21)); then echo "$java"; return; fi
+    if [[ $("$java" -version 2>&1) =~ version\ \"([0-9]+) ]] && ((BASH_REMATCH[1] >= 25)); then echo "$java"; return; fi
   done
-  fail 'no Java 21 or newer was found; set JAVA_HOME'
+  fail 'no Java 25 or newer was found; set JAVA_HOME'
 }
 
 launch() { # NAME ARGUMENT...

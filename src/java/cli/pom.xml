@@ -14,7 +14,6 @@
   <description>The command selaras, for people and scripts</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <!-- these tests mostly wait, and other modules wait for them -->
     <unit.forks>2</unit.forks>
   </properties>

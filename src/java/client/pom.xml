@@ -14,7 +14,7 @@
   <description>The Java client before it is shaded; client-jar publishes it</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <description>Message-driven beans and transactions for the queues of Selaras, on a Jakarta EE server</description>
 
   <properties>
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- these tests mostly wait, and other modules wait for them -->
@@ -242,7 +243,7 @@
         <dependency>
           <groupId>org.jboss.logging</groupId>
           <artifactId>jboss-logging</artifactId>
-          <version>3.6.1.Final</version>
+          <version>3.6.3.Final</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -14,7 +14,7 @@
   <description>A provider of Jakarta Messaging 3.1 on the queues and topics of Selaras</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- these tests mostly wait, and other modules wait for them -->

@@ -14,7 +14,6 @@
   <description>Starts a real node with its own Redis from a test</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>

@@ -14,7 +14,6 @@
   <description>Locks, queue workers, JMS and a cache manager of Selaras in a Spring Boot application</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
@@ -132,7 +131,7 @@
         <dependency>
           <groupId>org.hibernate.orm</groupId>
           <artifactId>hibernate-core</artifactId>
-          <version>7.4.15.Final</version>
+          <version>7.4.18.Final</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -14,6 +14,7 @@
   <description>Locks, queues and the cache, with Raft and Redis. The server need not scan it for annotations.</description>
 
   <properties>
+    <!-- 3.3.1 lacks ratis-metrics-default. It also stores the first members, and then refuses a corrected list. -->
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>

@@ -73,7 +73,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.23.0</version>
+      <version>2.23.1</version>
     </dependency>
     <!-- Payara contains these -->
     <dependency>
@@ -90,7 +90,7 @@
     <dependency>
       <groupId>org.glassfish.grizzly</groupId>
       <artifactId>grizzly-http-server</artifactId>
-      <version>5.0.2</version>
+      <version>5.0.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -162,7 +162,7 @@
                 <artifactItem>
                   <groupId>org.webjars</groupId>
                   <artifactId>swagger-ui</artifactId>
-                  <version>5.35.1</version>
+                  <version>5.36.0</version>
                   <includes>**/swagger-ui.css,**/swagger-ui-bundle.js</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
@@ -340,7 +340,7 @@
         <dependency>
           <groupId>org.glassfish.grizzly</groupId>
           <artifactId>grizzly-npn-api</artifactId>
-          <version>2.0.0</version>
+          <version>2.0.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -14,13 +14,15 @@
   <description>The tests that need real nodes, other servers or the manual</description>
 
   <properties>
+    <!-- the tests deploy some of their classes to the application servers -->
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
     <own-nodes.skip>true</own-nodes.skip>
-    <wildfly.version>39.0.1.Final</wildfly.version>
-    <openliberty.version>25.0.0.12</openliberty.version>
+    <wildfly.version>42.0.0.Final</wildfly.version>
+    <openliberty.version>26.0.0.3</openliberty.version>
     <glassfish.version>8.0.0</glassfish.version>
     <payara-server.version>6.2025.9</payara-server.version>
     <atomikos.version>6.0.0</atomikos.version>
-    <artemis.version>2.57.0</artemis.version>
+    <artemis.version>2.58.0</artemis.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <!-- Most tests wait for the one cluster of their JVM, so their classes run side by side. -->
     <it.classes>concurrent</it.classes>
@@ -158,7 +160,7 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
-      <version>3.5.11</version>
+      <version>4.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -202,13 +204,13 @@
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-pool</artifactId>
-      <version>2.8</version>
+      <version>3.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-narayana</artifactId>
-      <version>2.8</version>
+      <version>3.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -234,13 +236,13 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.13</version>
+      <version>42.7.15</version>
       <scope>test</scope>
     </dependency>
     <!-- tests for any provider of JMS, and the JUnit that they were written for -->
@@ -279,26 +281,26 @@
     <dependency>
       <groupId>org.jboss.logging</groupId>
       <artifactId>jboss-logging</artifactId>
-      <version>3.6.1.Final</version>
+      <version>3.6.3.Final</version>
       <scope>test</scope>
     </dependency>
     <!-- programs written for Amazon SQS, which the tests run unchanged -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sqs</artifactId>
-      <version>2.59.7</version>
+      <version>2.61.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sns</artifactId>
-      <version>2.59.7</version>
+      <version>2.61.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
-      <version>2.59.7</version>
+      <version>2.61.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -470,7 +472,7 @@
             </goals>
             <configuration>
               <skip>${skipTests}</skip>
-              <executable>${java.program}</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <commandlineArgs>-cp %classpath selaras.testing.SlowestTests</commandlineArgs>
             </configuration>

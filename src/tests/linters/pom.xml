@@ -25,7 +25,8 @@
 
   <build>
     <plugins>
-      <!-- contains ShellCheck, so that it need not be installed -->
+      <!-- Contains ShellCheck, so that it need not be installed. It runs only here, so .mvn/jvm.config silences the
+           warning that it is not thread-safe. -->
       <plugin>
         <groupId>dev.dimlight</groupId>
         <artifactId>shellcheck-maven-plugin</artifactId>

@@ -51,7 +51,7 @@
             </goals>
             <configuration>
               <skip>${skipITs}</skip>
-              <executable>${java.program}</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <commandlineArgs>-cp %classpath selaras.testing.cluster.SharedServer</commandlineArgs>
             </configuration>

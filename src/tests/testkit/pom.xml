@@ -13,6 +13,11 @@
   <name>Selaras test helpers</name>
   <description>What the project's own tests share: real nodes and Redis, a browser, relays and clocks</description>
 
+  <properties>
+    <!-- a test of the adapter runs on that Java too -->
+    <maven.compiler.release>${embedded.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <!-- each module brings its own form of the client, with or without relocated libraries -->
     <dependency>
@@ -39,7 +44,7 @@
     <dependency>
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>parsson</artifactId>
-      <version>1.1.7</version>
+      <version>1.1.9</version>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>
@@ -52,7 +57,7 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.52.0</version>
+      <version>4.55.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -5,8 +5,8 @@
   <version>1</version>
 
   <properties>
-    <quarkus.version>3.33.2</quarkus.version>
-    <maven.compiler.release>21</maven.compiler.release>
+    <quarkus.version>4.0.2.1</quarkus.version>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.test.skip>true</maven.test.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

@@ -19,7 +19,7 @@ final class ExamplesIT {
       <project>
         <modelVersion>4.0.0</modelVersion>
         <groupId>com.example</groupId><artifactId>shop</artifactId><version>1</version>
-        <properties><maven.compiler.release>21</maven.compiler.release></properties>
+        <properties><maven.compiler.release>25</maven.compiler.release></properties>
         <dependencies>
           <dependency>
             <groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId>

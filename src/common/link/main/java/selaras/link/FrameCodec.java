@@ -44,31 +44,38 @@ public final class FrameCodec {
 
   /** Returns a buffer on the heap with the bytes of a frame. */
   public static ByteBuffer encode(Frame frame) {
-    Out out;
-    if (frame instanceof Frame.Push it) {
-      out = message(new Out(PUSH, frame, expectedBytes(it.message().content())), it.message());
-    } else if (frame instanceof Frame.Reply it) {
-      out = new Out(REPLY, frame, it.json().length());
-      out.number(it.status()).text(it.retryAfter()).number(it.isLeaving() ? 1 : 0).text(it.json());
-    } else if (frame instanceof Frame.Ask it) {
-      int chars = it.json().length();
-      for (Content content : it.contents()) {
-        chars += Integer.BYTES + expectedBytes(content);
-      }
-      out = new Out(ASK, frame, chars).text(it.method()).text(it.target());
-      out.text(it.authorization()).text(it.json()).number(it.contents().size());
-      it.contents().forEach(out::content);
-      out.number(it.credit());
-      out.number((it.knowsBytes() ? KNOWS_BYTES : 0) | (it.interleaves() ? INTERLEAVES : 0));
-    } else if (frame instanceof Frame.Note it) {
-      out = new Out(NOTE, frame, it.json().length()).text(it.json());
-    } else if (frame instanceof Frame.Welcome it) {
-      out = new Out(WELCOME, frame, 0).texts(it.operations());
-      out.number(it.knowsBytes() ? KNOWS_BYTES : 0);
-    } else {
-      out = new Out(frame instanceof Frame.Cancel ? CANCEL : END_WAIT, frame, 0);
-    }
+    Out out =
+        switch (frame) {
+          case Frame.Push it ->
+              message(new Out(PUSH, it, expectedBytes(it.message().content())), it.message());
+          case Frame.Reply it ->
+              new Out(REPLY, it, it.json().length())
+                  .number(it.status())
+                  .text(it.retryAfter())
+                  .number(it.isLeaving() ? 1 : 0)
+                  .text(it.json());
+          case Frame.Ask it -> ask(it);
+          case Frame.Note it -> new Out(NOTE, it, it.json().length()).text(it.json());
+          case Frame.Welcome it ->
+              new Out(WELCOME, it, 0)
+                  .texts(it.operations())
+                  .number(it.knowsBytes() ? KNOWS_BYTES : 0);
+          case Frame.Cancel it -> new Out(CANCEL, it, 0);
+          case Frame.EndWait it -> new Out(END_WAIT, it, 0);
+        };
     return out.bytes.flip();
+  }
+
+  private static Out ask(Frame.Ask it) {
+    int chars = it.json().length();
+    for (Content content : it.contents()) {
+      chars += Integer.BYTES + expectedBytes(content);
+    }
+    Out out = new Out(ASK, it, chars).text(it.method()).text(it.target());
+    out.text(it.authorization()).text(it.json()).number(it.contents().size());
+    it.contents().forEach(out::content);
+    out.number(it.credit());
+    return out.number((it.knowsBytes() ? KNOWS_BYTES : 0) | (it.interleaves() ? INTERLEAVES : 0));
   }
 
   private static int expectedBytes(Content content) {

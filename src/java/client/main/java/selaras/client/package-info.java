@@ -1,6 +1,6 @@
 /**
  * The Java client of Selaras. Applications start with {@link selaras.client.Selaras}. The client
- * needs Java 17 and no other library, and depends only on the HTTP API of the server.
+ * needs Java 21 and no other library, and depends only on the HTTP API of the server.
  *
  * <p>The structure of the code, for its developers:
  *

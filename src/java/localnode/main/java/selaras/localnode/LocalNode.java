@@ -22,8 +22,6 @@ import selaras.devnode.DevNode;
  * ends.
  */
 public final class LocalNode implements AutoCloseable {
-  private static final int NEEDED_JAVA = 21;
-
   private final DevNode node;
 
   private LocalNode(DevNode node) {
@@ -52,14 +50,8 @@ public final class LocalNode implements AutoCloseable {
    * property is not set.
    */
   private static Path java() {
-    Optional<String> other = Optional.ofNullable(System.getProperty("selaras.java.home"));
-    int version = Runtime.version().feature();
-    if (other.isEmpty() && version < NEEDED_JAVA) {
-      throw new IllegalStateException(
-          "a node needs Java %d, and this is %d: name another with -Dselaras.java.home=<directory>"
-              .formatted(NEEDED_JAVA, version));
-    }
-    return Path.of(other.orElse(System.getProperty("java.home")), "bin", "java");
+    String home = System.getProperty("selaras.java.home", System.getProperty("java.home"));
+    return Path.of(home, "bin", "java");
   }
 
   /** Returns the base address of the API, like {@code http://127.0.0.1:12345}. */

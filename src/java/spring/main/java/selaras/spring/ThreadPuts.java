@@ -29,7 +29,7 @@ final class ThreadPuts implements Puts {
 
   private record Miss(long thread, String keyId) {
     static Miss of(String keyId) {
-      return new Miss(Thread.currentThread().getId(), keyId);
+      return new Miss(Thread.currentThread().threadId(), keyId);
     }
   }
 

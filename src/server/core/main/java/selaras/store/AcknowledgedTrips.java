@@ -42,7 +42,7 @@ public final class AcknowledgedTrips {
    */
   public AcknowledgedTrips(List<Count> earlier) {
     for (Count count : earlier) {
-      Shard shard = shards.computeIfAbsent(count.shard(), unused -> new Shard());
+      Shard shard = shards.computeIfAbsent(count.shard(), _ -> new Shard());
       while (shard.counts.size() <= count.index()) {
         addCounter(count.shard(), shard);
       }
@@ -57,7 +57,7 @@ public final class AcknowledgedTrips {
 
   /** Reserves a counter for a trip, until {@link #end}. */
   public synchronized Count begin(int shard) {
-    Shard its = shards.computeIfAbsent(shard, unused -> new Shard());
+    Shard its = shards.computeIfAbsent(shard, _ -> new Shard());
     if (its.idle.isEmpty()) {
       addCounter(shard, its);
     }

@@ -62,7 +62,7 @@ public final class SettingsCheck {
   Optional<String> error() {
     try {
       Settings settings = new Settings(this::valueOf);
-      var unused = new ApiSettings(this::valueOf);
+      var _ = new ApiSettings(this::valueOf);
       settings.staticTokens();
       valueOf(AUTHORITIES).ifPresent(it -> PemFile.read(AUTHORITIES, Path.of(it)).certificates());
       settings.jwt.map(JwtTokens::new).ifPresent(JwtTokens::close);

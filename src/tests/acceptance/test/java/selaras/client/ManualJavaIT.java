@@ -59,7 +59,7 @@ final class ManualJavaIT {
     String snippet = ManualPage.of("docs/programming/" + page + ".md").code(part);
     String program =
         PROGRAM.formatted(snippet, effect).replaceAll(NAMES, "\"$1-" + UUID.randomUUID() + "\"");
-    JavaExamples.compile(List.of(program), "17", classes);
+    JavaExamples.compile(List.of(program), "21", classes);
     try (var loader =
             new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
         Selaras selaras = TestCluster.shared().connect()) {

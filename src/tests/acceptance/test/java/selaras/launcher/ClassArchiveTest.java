@@ -16,9 +16,8 @@ final class ClassArchiveTest {
       """
       set -euo pipefail
       . payara/node/class-archive.sh
-      SERVER=$1 DATA=$1 LIBRARIES=libraries JAVA=true
+      HERE=payara SERVER=$1 DATA=$1 LIBRARIES=libraries JAVA=true
       class_path() { :; }
-      has_profiles() { false; }
       log() { echo "$3"; }
       choose_class_archive
       A=$CLASS_ARCHIVE
@@ -32,7 +31,7 @@ final class ClassArchiveTest {
 
   @Test
   void intactArchive_isUsed() throws Exception {
-    assertThat(optionsAfter("")).startsWith("-XX:SharedArchiveFile=");
+    assertThat(optionsAfter("")).startsWith("-XX:AOTCache=");
   }
 
   @ParameterizedTest

@@ -17,22 +17,21 @@ public final class Remedies {
 
   /** Returns empty for an exception that is a bug of this program. */
   public static Optional<CommandFailure> of(Throwable thrown) {
-    if (thrown instanceof CommandFailure failure) {
-      return Optional.of(failure);
-    } else if (thrown instanceof CompletionException) {
-      return of(thrown.getCause());
-    } else if (thrown instanceof ProblemException refusal) {
-      return Optional.of(
-          ofProblem(refusal.status(), JsonParser.parseString(refusal.json()).getAsJsonObject()));
-    } else if (thrown instanceof NoAnswerException none) {
-      boolean changes = !none.getMessage().startsWith("GET ");
-      return Optional.of(unavailable(withoutCall(none), changes && none.mayHaveBeenApplied()));
-    } else if (thrown instanceof UnavailableException) {
-      return Optional.of(unavailable(withoutCall(thrown), false));
-    } else if (thrown instanceof IllegalArgumentException) {
-      return Optional.of(CommandFailure.usage(thrown.getMessage()));
-    }
-    return Optional.empty();
+    return switch (thrown) {
+      case CommandFailure failure -> Optional.of(failure);
+      case CompletionException _ -> of(thrown.getCause());
+      case ProblemException refusal ->
+          Optional.of(
+              ofProblem(
+                  refusal.status(), JsonParser.parseString(refusal.json()).getAsJsonObject()));
+      case NoAnswerException none -> {
+        boolean changes = !none.getMessage().startsWith("GET ");
+        yield Optional.of(unavailable(withoutCall(none), changes && none.mayHaveBeenApplied()));
+      }
+      case UnavailableException _ -> Optional.of(unavailable(withoutCall(thrown), false));
+      case IllegalArgumentException _ -> Optional.of(CommandFailure.usage(thrown.getMessage()));
+      case null, default -> Optional.empty();
+    };
   }
 
   private static String withoutCall(Throwable failure) {

@@ -323,14 +323,11 @@ public final class MessageLease extends QueuedMessage {
 
   /** Sends the outcome of this delivery to the cluster. */
   public void settle(DeliveryOutcome outcome) {
-    if (outcome instanceof Done) {
-      acknowledge();
-    } else if (outcome instanceof Untried) {
-      giveBackUntried();
-    } else if (outcome instanceof Held held) {
-      hold(held);
-    } else {
-      send(Route.NACK, nacksFor(outcome)::send);
+    switch (outcome) {
+      case Done done -> acknowledge();
+      case Untried untried -> giveBackUntried();
+      case Held held -> hold(held);
+      default -> send(Route.NACK, nacksFor(outcome)::send);
     }
   }
 

@@ -51,31 +51,24 @@ public final class RuntimeExceptions {
   }
 
   /** Returns the counterpart, with the same text and code, and the exception as its cause. */
-  @SuppressWarnings("IfChainToSwitch") // Java 17 has no switch on types
   public static JMSRuntimeException of(JMSException e) {
     String text = e.getMessage();
     String code = e.getErrorCode();
-    if (e instanceof jakarta.jms.IllegalStateException) {
-      return new IllegalStateRuntimeException(text, code, e);
-    } else if (e instanceof InvalidClientIDException) {
-      return new InvalidClientIDRuntimeException(text, code, e);
-    } else if (e instanceof InvalidDestinationException) {
-      return new InvalidDestinationRuntimeException(text, code, e);
-    } else if (e instanceof InvalidSelectorException) {
-      return new InvalidSelectorRuntimeException(text, code, e);
-    } else if (e instanceof JMSSecurityException) {
-      return new JMSSecurityRuntimeException(text, code, e);
-    } else if (e instanceof MessageFormatException) {
-      return new MessageFormatRuntimeException(text, code, e);
-    } else if (e instanceof MessageNotWriteableException) {
-      return new MessageNotWriteableRuntimeException(text, code, e);
-    } else if (e instanceof ResourceAllocationException) {
-      return new ResourceAllocationRuntimeException(text, code, e);
-    } else if (e instanceof TransactionInProgressException) {
-      return new TransactionInProgressRuntimeException(text, code, e);
-    } else if (e instanceof TransactionRolledBackException) {
-      return new TransactionRolledBackRuntimeException(text, code, e);
-    }
-    return new JMSRuntimeException(text, code, e);
+    return switch (e) {
+      case jakarta.jms.IllegalStateException it -> new IllegalStateRuntimeException(text, code, it);
+      case InvalidClientIDException it -> new InvalidClientIDRuntimeException(text, code, it);
+      case InvalidDestinationException it -> new InvalidDestinationRuntimeException(text, code, it);
+      case InvalidSelectorException it -> new InvalidSelectorRuntimeException(text, code, it);
+      case JMSSecurityException it -> new JMSSecurityRuntimeException(text, code, it);
+      case MessageFormatException it -> new MessageFormatRuntimeException(text, code, it);
+      case MessageNotWriteableException it ->
+          new MessageNotWriteableRuntimeException(text, code, it);
+      case ResourceAllocationException it -> new ResourceAllocationRuntimeException(text, code, it);
+      case TransactionInProgressException it ->
+          new TransactionInProgressRuntimeException(text, code, it);
+      case TransactionRolledBackException it ->
+          new TransactionRolledBackRuntimeException(text, code, it);
+      default -> new JMSRuntimeException(text, code, e);
+    };
   }
 }

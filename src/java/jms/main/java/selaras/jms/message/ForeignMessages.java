@@ -59,22 +59,19 @@ final class ForeignMessages {
     }
   }
 
-  @SuppressWarnings("IfChainToSwitch") // Java 17 has no switch on types
   private static SelarasMessage withBodyOf(Message foreign) throws JMSException {
-    if (foreign instanceof TextMessage text) {
-      return new SelarasTextMessage(text.getText());
-    } else if (foreign instanceof BytesMessage bytes) {
-      return withBytesOf(bytes);
-    } else if (foreign instanceof MapMessage map) {
-      return withEntriesOf(map);
-    } else if (foreign instanceof StreamMessage stream) {
-      return withFieldsOf(stream);
-    } else if (foreign instanceof ObjectMessage object) {
-      SelarasObjectMessage copy = new SelarasObjectMessage();
-      copy.setObject(object.getObject());
-      return copy;
-    }
-    return new SelarasMessage();
+    return switch (foreign) {
+      case TextMessage text -> new SelarasTextMessage(text.getText());
+      case BytesMessage bytes -> withBytesOf(bytes);
+      case MapMessage map -> withEntriesOf(map);
+      case StreamMessage stream -> withFieldsOf(stream);
+      case ObjectMessage object -> {
+        SelarasObjectMessage copy = new SelarasObjectMessage();
+        copy.setObject(object.getObject());
+        yield copy;
+      }
+      default -> new SelarasMessage();
+    };
   }
 
   private static SelarasMessage withBytesOf(BytesMessage foreign) throws JMSException {

@@ -125,7 +125,7 @@ final class MajorityAcknowledgement<E extends ElectedMaster.EpochRecord>
       proof = exchange.apply(confirmation);
     }
     if (mayHaveOvertakenSync(proof)) {
-      var unused = exchange.apply(CONFIRM);
+      var _ = exchange.apply(CONFIRM);
     }
     Optional<String> missing = missing(proof, trustedLinks, time);
     if (missing.isPresent()) {

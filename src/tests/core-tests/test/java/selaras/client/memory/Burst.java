@@ -32,7 +32,7 @@ record Burst(int queue, List<Draft> drafts, int max, Settle settle) implements S
   private Runnable receive(Trial trial) {
     var comparison = new Receive(queue, max, 1, "", "", 1, 0, false).begin(trial);
     return () -> {
-      var unused = comparison.get();
+      var _ = comparison.get();
     };
   }
 

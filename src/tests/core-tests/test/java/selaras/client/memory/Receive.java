@@ -60,7 +60,7 @@ record Receive(
 
   @Override
   public void run(Trial trial) {
-    var unused = deliveries(trial);
+    var _ = deliveries(trial);
   }
 
   List<Delivery> deliveries(Trial trial) {

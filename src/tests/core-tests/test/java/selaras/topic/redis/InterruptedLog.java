@@ -46,7 +46,7 @@ final class InterruptedLog implements TopicLog {
   private <T> T step(Supplier<T> step) {
     if (stepsLeft-- == 0) {
       lateSteps.add(() -> {
-        T unused = step.get();
+        T _ = step.get();
       });
       throw new Death();
     }

@@ -29,7 +29,7 @@ public final class PartitionLosses {
         instanceof String report) {
       String[] words = report.split(" ", 2);
       Futures.await(store.report(new LostMessages(Long.parseLong(words[0]), words[1], place)));
-      var unused = partition.apply(REPORT.call().data("confirmed", report));
+      var _ = partition.apply(REPORT.call().data("confirmed", report));
     }
   }
 }
