@@ -17,7 +17,7 @@
     <!-- the tests deploy some of their classes to the application servers -->
     <maven.compiler.release>${embedded.release}</maven.compiler.release>
     <own-nodes.skip>true</own-nodes.skip>
-    <wildfly.version>42.0.0.Final</wildfly.version>
+    <wildfly.version>39.0.1.Final</wildfly.version>
     <openliberty.version>26.0.0.3</openliberty.version>
     <glassfish.version>8.0.0</glassfish.version>
     <payara-server.version>6.2025.9</payara-server.version>
