@@ -37,8 +37,6 @@ public final class Terminal {
   }
 
   public static Terminal ofProcess() {
-    // the default console of Java 22 to 24 exists without a terminal too
-    System.setProperty("jdk.console", "java.base");
     return new Terminal(
         System.in,
         new FileOutputStream(FileDescriptor.out),
@@ -46,7 +44,7 @@ public final class Terminal {
         Terminal::hasConsole);
   }
 
-  @SuppressWarnings("SystemConsoleNull") // null without a terminal; see ofProcess
+  @SuppressWarnings("SystemConsoleNull") // Java 25 has none without a terminal
   private static boolean hasConsole() {
     return System.console() != null;
   }
