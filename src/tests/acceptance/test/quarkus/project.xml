@@ -5,7 +5,7 @@
   <version>1</version>
 
   <properties>
-    <quarkus.version>4.0.2.1</quarkus.version>
+    <quarkus.version>3.36.2</quarkus.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.test.skip>true</maven.test.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
