@@ -28,17 +28,17 @@ public final class RealMySql implements AutoCloseable {
   private final String url;
   private Process server;
 
-  private RealMySql(Path program, String driver) {
+  private RealMySql(Path program, String driver, String options) {
     this.program = program;
     this.home = Directories.fresh(driver).toAbsolutePath();
-    this.url = "jdbc:%s://127.0.0.1:%d/shop?user=root".formatted(driver, port);
+    this.url = "jdbc:%s://127.0.0.1:%d/shop?user=root%s".formatted(driver, port, options);
   }
 
   /** Starts a new MariaDB server. Skips the test if MariaDB is missing. */
   public static RealMySql mariaDb() throws IOException {
     Path program = Processes.onPath("mariadbd").orElse(Path.of("/usr/sbin/mariadbd"));
     assumeTrue(Files.isExecutable(program), "MariaDB is not installed");
-    RealMySql created = new RealMySql(program, "mariadb");
+    RealMySql created = new RealMySql(program, "mariadb", "&sslMode=disable");
     Files.createDirectories(created.home.resolve("data/shop"));
     return created.start("--skip-grant-tables", "--innodb-log-file-size=16M");
   }
@@ -56,7 +56,7 @@ public final class RealMySql implements AutoCloseable {
     assumeTrue(
         program.isPresent() && !program.get().toRealPath().endsWith("mariadbd"),
         "MySQL is not installed");
-    RealMySql created = new RealMySql(program.get(), "mysql");
+    RealMySql created = new RealMySql(program.get(), "mysql", "");
     Path script = Files.writeString(created.home.resolve("init.sql"), "create database shop;\n");
     Processes.output(created.command("--initialize-insecure", "--init-file=" + script), START);
     return created.start("--mysqlx=off", "--skip-log-bin", "--performance-schema=off");
