@@ -38,6 +38,11 @@ public final class CreditShares {
       pass += (long) (turns * STRIDE / weight);
     }
 
+    /** Shortens what is left of a delay to one turn. */
+    public void endDelay() {
+      pass = Math.min(pass, level.pass + STRIDE / weight);
+    }
+
     /** Notes how much of its credit the queue has used, and whether it may have more messages. */
     public void used(int messages, int credit, boolean hasMore) {
       turns = hasMore && messages == credit ? Math.min(TURNS_GROWTH * turns, MAX_TURNS) : 1;

@@ -301,7 +301,10 @@ final class DispatchState {
     OpenGrant open = pool.next;
     pool.open = open;
     pool.next = null;
-    open.grant.queues().or(() -> pool.passedOverQueues).ifPresent(it -> turns.seat(pool, it));
+    open.grant
+        .queues()
+        .or(() -> pool.passedOverQueues)
+        .ifPresentOrElse(it -> turns.seat(pool, it), () -> turns.keepSeats(pool));
     pool.passedOverQueues = Optional.empty();
     open.isStanding =
         open.grant.isStanding()

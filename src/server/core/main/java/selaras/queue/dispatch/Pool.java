@@ -20,6 +20,9 @@ final class Pool {
   List<Member> members = List.of();
   long latestNumber = -1;
 
+  /** Whether its queues have random delays, which are meant for one grant. */
+  boolean hasDelays;
+
   /** The grant that is being spent, or null. */
   OpenGrant open;
 

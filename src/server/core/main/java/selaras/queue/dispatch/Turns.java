@@ -58,7 +58,8 @@ final class Turns {
               return new Member(pool, pool.shares, it, line, timeline.event());
             })
             .toList();
-    if (pool.latestNumber > 1 && its.size() > 1) {
+    pool.hasDelays = pool.latestNumber > 1 && its.size() > 1;
+    if (pool.hasDelays) {
       // Over HTTP, each grant gets a new pool. These delays let each queue be first by its weight.
       var random = new SplittableRandom(timeline.event());
       pool.members.forEach(it -> it.delay(random.nextExponential()));
@@ -71,6 +72,14 @@ final class Turns {
       queues.leaveLine(member);
       budget.forget(member);
       member.line.queue.leave(member.line);
+    }
+  }
+
+  /** Keeps the queues for a further grant. From now on, they take turns strictly by weight. */
+  void keepSeats(Pool pool) {
+    if (pool.hasDelays) {
+      pool.hasDelays = false;
+      pool.members.forEach(Member::endDelay);
     }
   }
 

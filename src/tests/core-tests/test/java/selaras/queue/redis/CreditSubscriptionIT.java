@@ -199,6 +199,32 @@ class CreditSubscriptionIT {
   }
 
   @Test
+  void renewedSubscription_keepsTheWeights() throws Exception {
+    send("heavy", 20, "heavy");
+    send("light", 20, "light");
+    for (int number = 2; number < 42; number++) {
+      Client renewed = new Client(queue("heavy", 0, 3), queue("light"));
+      renewed.latest =
+          new CreditGrant(
+              1, number, "", 1, false, LONG, Certainty.TRUSTING, Map.of(), renewed.queues);
+      List<String> bodies = new ArrayList<>();
+      while (bodies.size() < 9) {
+        for (Delivery delivery : deliveries(renewed.grant(1).result())) {
+          String queue = delivery.message().body();
+          bodies.add(queue);
+          node.redis.ack(prefix + queue, delivery);
+          send(queue, 1, queue);
+        }
+      }
+      renewed.subscription.close();
+
+      assertThat(Collections.frequency(bodies.subList(1, 9), "light"))
+          .as("%s", bodies)
+          .isBetween(1, 3);
+    }
+  }
+
+  @Test
   void limitedOrForbiddenQueue_holdsUpNoOther() throws Exception {
     send("limited", 5, "1");
     send("open", 5, "2");
