@@ -39,7 +39,7 @@ build_modules() { # ,MODULE...
   [ -n "$1" ] || return 0
   local log=$ROOT/target/build.log start=$SECONDS
   command -v mvn >/dev/null || fail 'Selaras has to be built: install Maven >= 3.10'
-  command -v java >/dev/null || export JAVA_HOME=${JAVA%/bin/java}
+  export JAVA_HOME=${JAVA%/bin/java} # the Java that Maven would find by itself may be too old
   mkdir -p "$ROOT/target"
   say "build    started; the first one downloads the libraries. Log: $log"
   (cd "$ROOT" && mvn -B -Dquick -Dmaven.source.skip -pl "${1#,}" -am package) 2>&1 | tee "$log" | print_progress || {

@@ -28,19 +28,22 @@ retry() { # SECONDS COMMAND...
   until "${@:2}"; do ((SECONDS < end)) && sleep 0.3 || return 1; done
 }
 
+# Exports JAVA_HOME, for Maven as well as for the servers.
 find_java() {
-  local java
+  local java pattern='java\.home = ([^[:cntrl:]]+).*java\.specification\.version = ([0-9]+)'
   for java in "${JAVA_HOME:-}/bin/java" java /usr/lib/jvm/*/bin/java; do
-    if [[ $("$java" -version 2>&1) =~ version\ \"([0-9]+) ]] && ((BASH_REMATCH[1] >= 25)); then echo "$java"; return; fi
+    if [[ $("$java" -XshowSettings:properties -version 2>&1) =~ $pattern ]] && ((BASH_REMATCH[2] >= 25)); then
+      export JAVA_HOME=${BASH_REMATCH[1]}
+      return
+    fi
   done
   fail 'no Java 25 or newer was found; set JAVA_HOME'
 }
 
 launch() { # NAME ARGUMENT...
-  local java
-  java=$(find_java)
+  find_java
   : >"$SHOP_DATA/$1.log"
-  nohup "$java" -XX:TieredStopAtLevel=1 "-Dshop.process=$SHOP_DATA/$1" "${@:2}" >>"$SHOP_DATA/$1.log" 2>&1 &
+  nohup "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "-Dshop.process=$SHOP_DATA/$1" "${@:2}" >>"$SHOP_DATA/$1.log" 2>&1 &
   echo $! >"$SHOP_DATA/$1.pid"
 }
 
@@ -88,6 +91,7 @@ down() { stop shop TERM && stop mail TERM; }
 
 up() {
   down
+  find_java
   mvn -q -B -Dmaven.test.skip package >"$SHOP_DATA/build.log" 2>&1 || {
     cat "$SHOP_DATA/build.log"
     fail 'the build failed; if it misses the libraries of Selaras, run "mvn -Dquick install" in their repository'

@@ -29,6 +29,28 @@ final class FirstBuildTest {
       wait $! && echo succeeded
       """;
 
+  private static final String WITH_AN_OLD_JAVA =
+      """
+      set -euo pipefail
+      . payara/cluster/build.sh
+      export JAVA_HOME=/old
+      ROOT=$0 JAVA=/new/bin/java
+      say() { :; }
+      java() { :; }
+      mvn() { echo "$JAVA_HOME" >used; }
+      build_modules ,:selaras
+      """;
+
+  @Test
+  void build_usesTheJavaOfTheNodes(@TempDir Path root) throws Exception {
+    var shell =
+        new ProcessBuilder("bash", "-c", WITH_AN_OLD_JAVA, root.toAbsolutePath().toString());
+
+    Processes.output(shell, Duration.ofMinutes(1));
+
+    assertThat(root.resolve("used")).hasContent("/new");
+  }
+
   @Test
   void commandsStartedTogether_buildOnce(@TempDir Path root) throws Exception {
     assumeTrue(Processes.onPath("flock").isPresent(), "flock is missing");
