@@ -59,9 +59,6 @@ choose_server_options() {
   local option MICRO_OPENS
   SERVER_OPTIONS=("@$HERE/jvm.options" "-XX:CompilerDirectivesFile=$HERE/compiler.json" "${CLASS_ARCHIVE_OPTIONS[@]}")
   [ "${CLASS_ARCHIVE_OPTIONS[0]}" != -Xshare:auto ] || SERVER_OPTIONS+=("@$HERE/unarchived.options")
-  # the network library of Raft uses both, and the JDK would warn of that at each start
-  SERVER_OPTIONS+=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
-  SERVER_OPTIONS+=(-XX:+UseCompactObjectHeaders)        # four bytes less for each object
   # Payara wrote this file; it sets MICRO_OPENS
   # shellcheck source=/dev/null
   . "$SERVER/.env"
