@@ -98,7 +98,10 @@ final class WindowServers implements AutoCloseable {
     return node(server, 2);
   }
 
-  /** Starts the master's own node, and leaves the counter at 1. */
+  /**
+   * Starts the master's own node, and leaves the counter at 1 on all three servers. A replica that
+   * lags could show an earlier value, or lose the rest of the stream when the master exits.
+   */
   RedisStore opener() {
     RedisStore node = node(MASTER);
     node.overlapSyncsOnce(() -> true);
@@ -110,7 +113,9 @@ final class WindowServers implements AutoCloseable {
           node.scripts().runAndWait(COUNT);
           return windows() > windows;
         });
-    connect(MASTER).hset(KEY, "counter", "1");
+    Jedis master = connect(MASTER);
+    master.hset(KEY, "counter", "1");
+    Eventually.holds("both replicas have caught up", () -> master.waitReplicas(2, 100) == 2);
     return node;
   }
 
