@@ -148,7 +148,7 @@ final class Founding {
   /**
    * Blocks until this node is a member, and asks for it unless an operator does.
    *
-   * @param isMember whether the Raft server of this node is a member
+   * @param isMember whether this node is a member, and no change of leader can undo that
    */
   void awaitMembership(BooleanSupplier isMember) throws InterruptedException, IOException {
     if (disk.current().isOfMember()) {

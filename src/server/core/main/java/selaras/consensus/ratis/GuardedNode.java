@@ -21,6 +21,11 @@ record GuardedNode(RaftNode node, NodeId self, Optional<RatisTls> tls) implement
   }
 
   @Override
+  public boolean isMember() {
+    return node.local.isMember();
+  }
+
+  @Override
   public Map<NodeId, LogReport> ask(Set<NodeId> members, Fingerprint committed) {
     List<Peer> asked =
         peers()

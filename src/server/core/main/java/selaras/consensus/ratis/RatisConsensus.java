@@ -204,7 +204,7 @@ public final class RatisConsensus
         founding.awaitDecision();
         startRaft();
       }
-      founding.awaitMembership(() -> raft.local.isMember());
+      founding.awaitMembership(() -> raft.local.isMember() && !raft.local.isChanging());
       waitsFor = Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -254,7 +254,7 @@ public final class RatisConsensus
       return;
     }
     guard =
-        new StorageGuard(peerCommits, directory, disk.current(), settings.segmentBytes(), reports);
+        new StorageGuard(peerCommits, directory, disk::current, settings.segmentBytes(), reports);
     RaftNode made =
         new RaftNode(
             topology,

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import selaras.async.ElasticExecutor;
+import selaras.async.Task;
 import selaras.cluster.Peer;
 import selaras.cluster.Topology;
 import selaras.consensus.Backup;
@@ -39,6 +42,7 @@ final class LostDiskIT {
   private final int base = Ports.free(2 * MOST);
   private final ConcurrentSkipListMap<Integer, RatisConsensus> running =
       new ConcurrentSkipListMap<>();
+  private final CompletableFuture<Integer> restartDue = new CompletableFuture<>();
   private int size = 3;
   private boolean join;
   private Optional<Path> restoreFile = Optional.empty();
@@ -128,14 +132,7 @@ final class LostDiskIT {
     start(1, 2, 3);
     awaitAll(3);
     assertThat(submit(1)).isEqualTo(1);
-    size = 4;
-    join = true;
-    start(4);
-    Eventually.holds("it waits", BOUND, () -> waitsFor(4).contains("PUT /cluster/members/node-4"));
-    Peer fourth = Topology.parse("node-4", nodes()).me();
-    assertThat(running.get(1).add(fourth).get(60, TimeUnit.SECONDS))
-        .isInstanceOf(MembershipOutcome.Changed.class);
-    awaitAll(4);
+    add(startFourth());
 
     stop(4);
     loseDisk(4);
@@ -143,6 +140,58 @@ final class LostDiskIT {
     awaitAll(4);
     assertThat(submit(4)).isEqualTo(2);
     assertThat(running.get(1).members()).hasSize(4);
+  }
+
+  @Test
+  void add_afterALeaderFailedBeforeSendingTheNewMembers_succeeds() throws Exception {
+    start(1, 2, 3);
+    awaitAll(3);
+    Peer fourth = startFourth();
+
+    new FailingLeader(running.get(1).view()).declareCaughtUp(fourth);
+    Pause.millis(4_000); // more than two election timeouts
+
+    assertThat(running.get(4).view().alive()).isTrue();
+    add(fourth);
+    assertThat(restartDue).isNotDone();
+  }
+
+  /** The leader takes the new node for one that was removed, and tells it to stop. */
+  @Test
+  void add_afterALeaderSentTheNewMembersToNobodyElse_succeedsAfterARestart() throws Exception {
+    start(1, 2, 3);
+    awaitAll(3);
+    long firstTerm = running.get(1).view().term();
+    Eventually.holds(
+        "there is a later term",
+        BOUND,
+        () -> {
+          running.values().forEach(node -> node.transferLeadership(Optional.empty()).join());
+          return running.get(1).view().term() > firstTerm && running.get(1).view().hasLeader();
+        });
+    Peer fourth = startFourth();
+
+    new FailingLeader(running.get(1).view()).sendAddition(running.get(1).members(), fourth);
+
+    assertThat(restartDue).succeedsWithin(BOUND).isEqualTo(4);
+    stop(4);
+    Eventually.holds("it starts again", BOUND, () -> startsUnlessLocked(4));
+    add(fourth);
+    assertThat(submit(4)).isEqualTo(1);
+  }
+
+  @Test
+  void remove_ofANodeThatWasAdded_stopsItWithoutARestart() throws Exception {
+    start(1, 2, 3);
+    awaitAll(3);
+    Peer fourth = startFourth();
+    add(fourth);
+
+    running.get(1).remove(fourth.id()).get(60, TimeUnit.SECONDS);
+
+    Eventually.holds("it has stopped", BOUND, () -> !running.get(4).view().alive());
+    Pause.of(Task.LOG_WATCH.pause().multipliedBy(2));
+    assertThat(restartDue).isNotDone();
   }
 
   @Test
@@ -177,6 +226,30 @@ final class LostDiskIT {
     assertThat(submit(1)).isEqualTo(1);
   }
 
+  private Peer startFourth() {
+    size = 4;
+    join = true;
+    start(4);
+    Eventually.holds("it waits", BOUND, () -> waitsFor(4).contains("PUT /cluster/members/node-4"));
+    return Topology.parse("node-4", nodes()).me();
+  }
+
+  /** A server that has closed itself releases its files on another thread. */
+  private boolean startsUnlessLocked(int n) {
+    try {
+      start(n);
+      return true;
+    } catch (OverlappingFileLockException locked) {
+      return false;
+    }
+  }
+
+  private void add(Peer fourth) throws Exception {
+    assertThat(running.get(1).add(fourth).get(60, TimeUnit.SECONDS))
+        .isInstanceOf(MembershipOutcome.Changed.class);
+    awaitAll(4);
+  }
+
   private void start(int... numbers) {
     for (int n : numbers) {
       RatisConsensus node =
@@ -198,6 +271,7 @@ final class LostDiskIT {
                       Duration.ofSeconds(15), Duration.ofSeconds(1), 10, 1_000, 100, 100_000)),
               new RaftServers.Sum(0),
               new ElasticExecutor("answers"));
+      node.whenRestartIsDue(() -> restartDue.complete(n));
       node.start();
       running.put(n, node);
     }

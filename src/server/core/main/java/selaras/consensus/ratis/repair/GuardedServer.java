@@ -11,6 +11,9 @@ import selaras.consensus.trust.LogReport;
 public interface GuardedServer {
   RaftServer.Division division();
 
+  /** Returns whether the leader counts this node as a member, at least in an ongoing change. */
+  boolean isMember();
+
   /** Shows other members a committed entry, and waits briefly for their reports. */
   Map<NodeId, LogReport> ask(Set<NodeId> members, Fingerprint committed);
 

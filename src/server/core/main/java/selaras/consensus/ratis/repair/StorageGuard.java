@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import selaras.async.Background;
@@ -35,6 +37,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
   private final Rounds review = timer.standby(Task.LOG_AUDIT, this::review);
   private final Scrub scrub = new Scrub(this::checkFiles, this::repair);
   private final RaftDirectory directory;
+  private final Supplier<DiskRecord> disk;
   private final MarkFile mark;
   private final Consumer<Damage> reports;
   private final Withdrawal withdrawal;
@@ -47,7 +50,10 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
   private Audit audit;
   private Screen screen;
 
-  /** Present while a log that began behind a peer's commit could only win after a rollback. */
+  /**
+   * Present while a log that began behind a peer's commit could only win after a rollback, or a new
+   * node is not yet among the members in its log. Ratis would close such a candidate as removed.
+   */
   private Optional<ElectionPause> catchingUp = Optional.empty();
 
   private volatile boolean isStarted;
@@ -61,13 +67,14 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
   public StorageGuard(
       PeerCommits peers,
       RaftDirectory directory,
-      DiskRecord disk,
+      Supplier<DiskRecord> disk,
       int segmentBytes,
       Consumer<Damage> reports)
       throws IOException {
     this.peers = peers;
     this.directory = directory;
-    this.mark = directory.begin(disk);
+    this.disk = disk;
+    this.mark = directory.begin(disk.get());
     this.reports = reports;
     this.withdrawal = new Withdrawal(directory, segmentBytes, this::stopServer);
   }
@@ -80,7 +87,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
         mark.current().isUncertain()
             ? Optional.of(new ElectionPause(server.division()))
             : Optional.empty();
-    if (pause.isEmpty() && peers.furthest().index() > mark.current().flushed()) {
+    if (pause.isEmpty() && (isNew() || peers.furthest().index() > mark.current().flushed())) {
       catchingUp = Optional.of(new ElectionPause(server.division()));
     }
     probation = new Probation(log, pause, directory.waiver());
@@ -103,6 +110,7 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
         Task.LOG_WATCH,
         () -> {
           watch();
+          restartIfMistakenForRemoved();
           waiting.accept(waitsFor());
         });
   }
@@ -111,11 +119,19 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
     return isStarted && server.division().getInfo().isAlive() && withdrawal.reason().isEmpty();
   }
 
+  private boolean isNew() {
+    return !disk.get().isOfMember();
+  }
+
+  private boolean hasCaughtUp() {
+    return log.last().reaches(peers.furthest()) && (!isNew() || server.isMember());
+  }
+
   private boolean review() {
     if (!isRunning()) {
       return false;
     }
-    if (catchingUp.isPresent() && log.last().reaches(peers.furthest())) {
+    if (catchingUp.isPresent() && hasCaughtUp()) {
       catchingUp.orElseThrow().end();
       catchingUp = Optional.empty();
     }
@@ -138,6 +154,14 @@ public final class StorageGuard implements ServerObserver, AutoCloseable {
     if (behindAt.isPresent() && behindAt.equals(before)) {
       probation.heard(audit.survey());
       review.wake();
+    }
+  }
+
+  /** Ratis closes a candidate whose addition was lost with a leader, and cannot reopen it. */
+  private void restartIfMistakenForRemoved() {
+    DivisionInfo info = server.division().getInfo();
+    if (isStarted && isNew() && info.isCandidate() && !info.isAlive()) {
+      withdrawal.afterLostAddition();
     }
   }
 

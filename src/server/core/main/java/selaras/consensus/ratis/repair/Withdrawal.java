@@ -59,6 +59,10 @@ public final class Withdrawal implements AutoCloseable {
     begin("this node restarts to be repaired: " + damage.cause(), () -> setAside(damage));
   }
 
+  void afterLostAddition() {
+    begin("this node restarts, because a change of leader has interrupted its addition", () -> {});
+  }
+
   private void begin(String why, Runnable preparation) {
     if (closed.getCount() > 0 && reason.compareAndSet(null, why)) {
       LOG.log(Level.ERROR, why);
