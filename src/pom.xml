@@ -40,8 +40,12 @@
     <it.groups>smoke</it.groups>
     <excludedGroups>faults,release</excludedGroups>
     <unit.excludedGroups>faults</unit.excludedGroups>
-    <!-- the logging of the tests: one line for each failure; their temporary files stay in target/ -->
+    <!--
+      Tests log one line for each failure, and keep their temporary files in target/. They also block in runAsync, which
+      would otherwise have a single thread on two cores.
+    -->
     <argLine>
+      -Djava.util.concurrent.ForkJoinPool.common.parallelism=16
       -Djava.util.logging.config.file=${root}/src/tests/testkit/main/resources/logging.properties
       -Djava.io.tmpdir=${project.build.directory}
       -Dselaras.strict=${strict}
