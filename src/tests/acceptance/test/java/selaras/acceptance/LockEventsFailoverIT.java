@@ -56,8 +56,7 @@ class LockEventsFailoverIT {
     Answer granted;
     try (Following holder = api.follow(1, path, "")) {
       granted = calls.lock(1, name, "holder", "exclusive", 300).ok();
-      holder.await(1);
-      lastId = holder.lastId();
+      lastId = holder.await(1).getFirst().id(); // the expiry may have arrived too
     }
     // from here on the holder does nothing; another client acquires the lock when the lease has
     // expired

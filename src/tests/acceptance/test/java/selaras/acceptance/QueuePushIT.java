@@ -95,7 +95,8 @@ class QueuePushIT {
   void longPoll_clientsHangUp_nothingIsGivenToThem() {
     for (int i = 0; i < 30; i++) {
       try (RawClient client = new RawClient(cluster.httpPort(2))) {
-        client.get(waiting(60_000));
+        // no lease may end, and its message go to a second waiter, while the others are sent
+        client.get(waiting(60_000) + "&visibility_ms=600000");
         // the request may or may not have begun to wait at the node; both cases must work
         Pause.millis(i * 5L);
         if (i % 2 == 0) {
