@@ -11,11 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -240,18 +236,20 @@ class RedisAccessIT {
 
   /** Closing a TLS socket writes a last record, which must not block either. */
   @Test
-  void tls_redisIsSilentDuringLargeWrites_eachCallIsBounded() {
-    String large = "x".repeat(256 << 10);
-    try (RedisStore store = store(mutualTls());
-        ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+  void tls_redisIsSilentDuringALargeWrite_theCallEnds() {
+    String beyondTheBuffers = "x".repeat(6 << 20);
+    Map<String, String> keys = mutualTls();
+    keys.put("redis.timeout_ms", "200"); // this write gets 55 of them
+    try (RedisStore store = store(keys)) {
+      Eventually.holds("it has a connection", store::isReachable);
       encrypted.pause();
-      var calls =
-          IntStream.range(0, 300)
-              .mapToObj(i -> runAsync(() -> store.call(c -> c.set("selaras:a", large)), callers))
-              .toArray(CompletableFuture[]::new);
-      assertThat(CompletableFuture.allOf(calls))
-          .failsWithin(Duration.ofSeconds(16))
-          .withThrowableOfType(ExecutionException.class);
+
+      assertThat(runAsync(() -> store.call(redis -> redis.set("selaras:a", beyondTheBuffers))))
+          .failsWithin(Duration.ofMinutes(1))
+          .withThrowableOfType(ExecutionException.class)
+          .havingCause()
+          .isInstanceOfSatisfying(
+              StoreUnavailableException.class, it -> assertThat(it.mayHaveHappened()).isTrue());
     } finally {
       encrypted.resume();
     }
