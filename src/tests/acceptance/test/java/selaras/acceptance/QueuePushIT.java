@@ -95,8 +95,7 @@ class QueuePushIT {
   void longPoll_clientsHangUp_nothingIsGivenToThem() {
     for (int i = 0; i < 30; i++) {
       try (RawClient client = new RawClient(cluster.httpPort(2))) {
-        // no lease may end, and its message go to a second waiter, while the others are sent
-        client.get(waiting(60_000) + "&visibility_ms=600000");
+        client.get(waiting(60_000));
         // the request may or may not have begun to wait at the node; both cases must work
         Pause.millis(i * 5L);
         if (i % 2 == 0) {
@@ -133,7 +132,8 @@ class QueuePushIT {
     try (RedisClient redis = redis()) {
       for (int i = 0; i < WAITERS; i++) {
         RawClient client = new RawClient(cluster.httpPort(i % 3 + 1));
-        client.get(waiting(60_000));
+        // no lease may end, and its message go to a second waiter, while the others are sent
+        client.get(waiting(60_000) + "&visibility_ms=600000");
         clients.add(client);
       }
       assertThat(call(redis, "LIST").lines().count()).isLessThan(3 * 32 + 20);
