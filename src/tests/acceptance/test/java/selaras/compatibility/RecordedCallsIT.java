@@ -41,8 +41,6 @@ import selaras.testing.http.BodyForm;
  */
 @Tag("faults")
 class RecordedCallsIT {
-  /** Only JAX-RS chooses between several types. */
-  private static final String ONLY_JAX_RS = "application/json, text/plain";
 
   private static final AtomicInteger RUNS = new AtomicInteger();
   private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
@@ -71,7 +69,7 @@ class RecordedCallsIT {
 
   static Stream<Arguments> ways() {
     return BodyForm.ACCEPTED.stream()
-        .flatMap(form -> Stream.of(Arguments.of(form, "*/*"), Arguments.of(form, ONLY_JAX_RS)));
+        .flatMap(form -> Stream.of(Arguments.of(form, "*/*"), Arguments.of(form, Api.ONLY_JAX_RS)));
   }
 
   @ParameterizedTest

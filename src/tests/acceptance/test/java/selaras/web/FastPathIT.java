@@ -18,7 +18,7 @@ import selaras.testing.http.RawClient;
 /** Checks that the fast path returns the same responses as JAX-RS. */
 class FastPathIT {
   private final Api direct = TestCluster.shared().api();
-  private final Api byJaxRs = direct.accepting("application/json, text/plain");
+  private final Api byJaxRs = direct.accepting(Api.ONLY_JAX_RS);
   private final String name = "n-" + UUID.randomUUID();
 
   @Test

@@ -16,7 +16,7 @@ final class MistakenMembersIT {
 
   /** Only JAX-RS chooses between types with preferences. */
   @ParameterizedTest
-  @ValueSource(strings = {"*/*", "application/json;q=0.9"})
+  @ValueSource(strings = {"*/*", Api.ONLY_JAX_RS})
   void call_withItsOwnMemberMisspelt_changesNothing(String acceptedTypes) {
     Api api = TestCluster.shared().api().accepting(acceptedTypes);
     String lock = "{\"resource_id\":\"%s\",\"holder_id\":\"h\",\"%s\":600000}";

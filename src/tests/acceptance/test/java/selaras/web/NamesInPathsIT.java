@@ -85,8 +85,7 @@ final class NamesInPathsIT {
     put(key);
 
     assertThat(api.get(1, path).ok().string("key")).isEqualTo(key);
-    assertThat(api.accepting("application/json;q=0.9").get(1, path).ok().string("key"))
-        .isEqualTo(key);
+    assertThat(api.accepting(Api.ONLY_JAX_RS).get(1, path).ok().string("key")).isEqualTo(key);
     delete(path).ok();
     api.get(1, path).problem(404);
   }
@@ -146,7 +145,7 @@ final class NamesInPathsIT {
     Answer read = api.get(1, job).ok();
     assertThat(List.of(read.string("queue"), read.string("job_id"))).containsOnly(name);
     assertThat(read.json().getValue("/part_of/0/job_id")).isEqualTo(Json.createValue(name));
-    assertThat(api.accepting("application/json;q=0.9").get(1, job).text()).isEqualTo(read.text());
+    assertThat(api.accepting(Api.ONLY_JAX_RS).get(1, job).text()).isEqualTo(read.text());
     assertThat(api.get(1, "/jobs/" + queue).ok().string("queue")).isEqualTo(name);
     assertThat(api.get(1, "/joins?queue=" + queue).ok().number("open")).isZero();
 

@@ -20,6 +20,9 @@ import javax.net.ssl.SSLContext;
  * throws an {@link UncheckedIOException}. Thread-safe.
  */
 public final class Api {
+  /** An {@code Accept} header with a preference, which the fast path leaves to JAX-RS. */
+  public static final String ONLY_JAX_RS = "application/json;q=0.9";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final HttpClient http;
