@@ -74,6 +74,9 @@ public class ApiFilter implements ServletContextListener {
     Call call = new Call(asked, server.connectionOf(asked), bodies);
     call.prioritize(fastPath.priorityOf(asked.getMethod(), call.path()));
     HttpServletResponse http = (HttpServletResponse) response;
+    // Grizzly stores 200 when a missing status is read. Payara reads it as this thread leaves, and
+    // could thus overwrite the status that another thread has just given to a refusal.
+    http.setStatus(HttpServletResponse.SC_OK);
     Runnable accessLine = log.accessLine(call, http::getStatus);
     boolean isCounted = false;
     try {
