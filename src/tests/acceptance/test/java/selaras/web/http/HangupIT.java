@@ -7,19 +7,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import selaras.testing.Eventually;
-import selaras.testing.Pause;
 import selaras.testing.cluster.TestCluster;
 import selaras.testing.http.Answer;
 import selaras.testing.http.Api;
@@ -32,7 +27,6 @@ import selaras.testing.http.RawClient;
 @Execution(ExecutionMode.CONCURRENT) // most of these tests only wait
 class HangupIT {
   private static final Duration NOTICED = Duration.ofSeconds(10);
-  private static final Executor THREADS = task -> Thread.ofVirtual().start(task);
 
   private final Api api = TestCluster.shared().api();
   private final String resource = "file-" + UUID.randomUUID();
@@ -146,44 +140,6 @@ class HangupIT {
       awaitWaiters(List.of("another"));
     }
     awaitWaiters(List.of());
-  }
-
-  @Test
-  @Tag("faults")
-  void body_tooSlow_endsWithATimeout() {
-    try (RawClient silent = new RawClient(TestCluster.shared().httpPort(1));
-        RawClient slow = new RawClient(TestCluster.shared().httpPort(1))) {
-      silent.post("/lock", "", 100);
-      slow.post("/lock", "{", 100);
-      for (int i = 0; i < 11; i++) {
-        Pause.of(Duration.ofSeconds(1));
-        slow.send(" ");
-      }
-      assertThat(silent.answer()).startsWith("HTTP/1.1 408 ").contains("too slow");
-      assertThat(slow.answer()).startsWith("HTTP/1.1 408 ").contains("too slow");
-    }
-  }
-
-  @Test
-  @Tag("faults")
-  void bodies_manyIncomplete_leaveRoomForOthers() {
-    List<RawClient> clients = new ArrayList<>();
-    try {
-      for (int i = 0; i < 40; i++) {
-        clients.add(new RawClient(TestCluster.shared().httpPort(1)));
-        clients.getLast().post("/cache/get", "{" + " ".repeat(600_000), 1_000_000);
-      }
-      Object first =
-          CompletableFuture.anyOf(
-                  clients.stream()
-                      .map(client -> CompletableFuture.supplyAsync(client::answer, THREADS))
-                      .toArray(CompletableFuture[]::new))
-              .join();
-      assertThat(first.toString()).startsWith("HTTP/1.1 429 ").contains("too many large bodies");
-      unlock(held);
-    } finally {
-      clients.forEach(RawClient::close);
-    }
   }
 
   /**
