@@ -482,12 +482,12 @@
     </plugins>
   </build>
 
-  <!-- The tests of the upper tiers stop servers, so they run one by one, in two JVMs with a cluster each. -->
+  <!-- The tests of the upper tiers stop servers, so each JVM runs them one by one. The fault tests on the shared cluster
+       have one JVM: on two cores, two clusters that restart at once starve each other into elections. -->
   <profiles>
     <profile>
       <id>faults</id>
       <properties>
-        <faults.forks>2</faults.forks>
         <own-nodes.skip>${skipITs}</own-nodes.skip>
         <own-nodes.tier>faults &amp; !release</own-nodes.tier>
         <own-nodes.timeout>30m</own-nodes.timeout>
