@@ -57,7 +57,8 @@ has_total() { [[ $(totals 2>&1) =~ \"$2\":([0-9]+) ]] && ((BASH_REMATCH[1] >= $1
 start_shop() {
   ! (: <"/dev/tcp/127.0.0.1/$SHOP_PORT") 2>/dev/null || fail "port $SHOP_PORT is in use; stop what has it, or set SHOP_PORT"
   rm -rf "$SHOP_DATA/unpacked" && mkdir "$SHOP_DATA/unpacked"
-  launch shop "-Dh2.baseDir=$SHOP_DATA" "-Djava.io.tmpdir=$SHOP_DATA/unpacked" \
+  # on several threads, Payara's services can wait for each other for ever as they start
+  launch shop "-Dh2.baseDir=$SHOP_DATA" "-Djava.io.tmpdir=$SHOP_DATA/unpacked" -Dorg.glassfish.maxStartupThreads=1 \
     -jar target/dependency/payara-micro.jar --nohazelcast --disablephonehome \
     --prebootcommandfile server/before-boot --postbootcommandfile server/after-boot \
     --postdeploycommandfile server/after-deployment --logproperties server/logging.properties \

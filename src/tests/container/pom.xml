@@ -89,7 +89,8 @@
             <!-- Arquillian keeps its state in thread locals -->
             <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.timeout.thread.mode.default>same_thread</junit.jupiter.execution.timeout.thread.mode.default>
-            <payara.cmdOptions>@payara/dev.options -Djava.io.tmpdir=${project.build.directory}</payara.cmdOptions>
+            <!-- on several threads, Payara's services can wait for each other for ever as they start -->
+            <payara.cmdOptions>@payara/dev.options -Dorg.glassfish.maxStartupThreads=1 -Djava.io.tmpdir=${project.build.directory}</payara.cmdOptions>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -63,7 +63,10 @@ abstract class DomainCases extends ServerCases {
     return domain
         .replace("0.0.0.0", "127.0.0.1")
         .replace("<network-listener port", "<network-listener address=\"127.0.0.1\" port")
-        .replace("<jmx-connector ", "<jmx-connector enabled=\"false\" ");
+        .replace("<jmx-connector ", "<jmx-connector enabled=\"false\" ")
+        // on several threads, the server's services can wait for each other for ever as they start
+        .replaceFirst(
+            "<jvm-options>", "<jvm-options>-Dorg.glassfish.maxStartupThreads=1</jvm-options>$0");
   }
 
   @Override
