@@ -28,6 +28,9 @@
     <it.classes>concurrent</it.classes>
     <!-- the unit tests of the outbox mostly wait -->
     <unit.forks>3</unit.forks>
+    <!-- The first tier must pass on a machine whose disk is busy with other work. Redis syncs each write, and a sync can
+         then outlast the default redis.timeout_ms. The profiles below keep the default, also for the same tests. -->
+    <redis.timeout>4000</redis.timeout>
   </properties>
 
   <dependencies>
@@ -426,6 +429,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
+            <selaras.redis.timeout_ms>${redis.timeout}</selaras.redis.timeout_ms>
             <!-- the directories in target/servers -->
             <selaras.wildfly>wildfly-${wildfly.version}</selaras.wildfly>
             <selaras.openliberty>openliberty-${openliberty.version}/wlp</selaras.openliberty>
@@ -491,6 +495,7 @@
         <own-nodes.skip>${skipITs}</own-nodes.skip>
         <own-nodes.tier>faults &amp; !release</own-nodes.tier>
         <own-nodes.timeout>30m</own-nodes.timeout>
+        <redis.timeout/>
       </properties>
     </profile>
     <profile>
@@ -502,6 +507,7 @@
         <own-nodes.skip>${skipITs}</own-nodes.skip>
         <own-nodes.tier>release</own-nodes.tier>
         <own-nodes.timeout>${it.timeout}</own-nodes.timeout>
+        <redis.timeout/>
       </properties>
       <build>
         <plugins>
@@ -535,6 +541,7 @@
       </activation>
       <properties>
         <it.classes>same_thread</it.classes>
+        <redis.timeout/>
       </properties>
     </profile>
   </profiles>

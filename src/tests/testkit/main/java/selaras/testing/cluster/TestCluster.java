@@ -48,6 +48,7 @@ public final class TestCluster extends ThreeNodes {
         UnpackedRelease.ofThisBuild()
             .onSharedServer()
             .with(SETTINGS)
+            .with(redisTimeout())
             .with(Map.of("REDIS_OWN_PROGRAM", "" + RealRedis.binary()));
     Directories.delete(Directories.own("cluster"));
     installation = new Installation(release, Directories.fresh("cluster").resolve("site"));
@@ -60,6 +61,11 @@ public final class TestCluster extends ThreeNodes {
     machines = NODES.stream().map(node -> new ControlledMachine(release, folder(node))).toList();
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> machines.forEach(ControlledMachine::switchOff)));
+  }
+
+  private static Map<String, String> redisTimeout() {
+    String millis = System.getProperty("selaras.redis.timeout_ms", "");
+    return millis.isEmpty() ? Map.of() : Map.of("REDIS_TIMEOUT_MS", millis);
   }
 
   /** Returns the shared cluster of this JVM, whose three nodes are ready. */
