@@ -97,10 +97,11 @@ final class BoundedHttp {
 
   /** Returns any answer whose body is as long as the server has announced. */
   AwsReply send(HttpRequest request, Duration maxTime) throws IOException {
+    HttpClient http = client(); // first, since building it can take seconds on a busy machine
     long deadline = System.nanoTime() + maxTime.toNanos();
     long uploaded = request.bodyPublisher().map(it -> it.contentLength()).orElse(0L);
     var body = new WatchedBody(MAX_SILENCE.plusMillis(uploaded / UPLOADED_BYTES_PER_MILLI));
-    CompletableFuture<HttpResponse<byte[]>> call = client().sendAsync(request, head -> body);
+    CompletableFuture<HttpResponse<byte[]>> call = http.sendAsync(request, head -> body);
     try {
       while (true) {
         long now = System.nanoTime();
