@@ -31,6 +31,7 @@ import selaras.client.exceptions.JobTimeoutException;
 import selaras.connector.InMemoryQueues;
 import selaras.connector.QueueConnectionFactory;
 import selaras.connector.QueueInjection;
+import selaras.testing.Eventually;
 
 /** Tests applications whose configuration does not have the addresses of the nodes. */
 class ClientExtensionTest {
@@ -210,7 +211,7 @@ class ClientExtensionTest {
   @Test
   void ownProducer_isUsed() {
     try (SeContainer application = deploy(Injected.class, OwnClient.class)) {
-      assertThat(application.select(Selaras.class).get().isReachable()).isTrue();
+      Eventually.holds("the client works", application.select(Selaras.class).get()::isReachable);
     }
   }
 

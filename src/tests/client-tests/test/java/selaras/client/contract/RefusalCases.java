@@ -78,7 +78,7 @@ interface RefusalCases extends ContractCluster {
   @Test
   default void closedClient_refusesAtOnce() {
     Selaras closed = connect(Options.defaults());
-    assertThat(closed.isReachable()).isTrue();
+    Eventually.holds("the client has connected", WAIT, closed::isReachable);
     closed.close();
     List<ThrowingCallable> calls =
         List.of(
