@@ -134,6 +134,8 @@ final class EveryWaitEndsTest {
       node = new FlakyNode(chance);
       node.cluster.defineQueue("full", "{\"depth_max\":1}");
       node.cluster.defineQueue("orders", "{\"depth_max\":200}");
+      // by default, a job that fails four times waits for over a minute in all
+      node.cluster.defineQueue("reports", "{\"retry_delay_ms\":10}");
       client =
           Selaras.connect(
               node.address(),
@@ -154,6 +156,8 @@ final class EveryWaitEndsTest {
     void run(boolean awaitsAllKinds) throws Exception {
       try (node) {
         try {
+          // a transaction waits a third of the client's timeout for a silent node
+          node.fallsSilent = !awaitsAllKinds;
           useLocks();
           useQueues();
           useJobs();
@@ -161,9 +165,10 @@ final class EveryWaitEndsTest {
           useAdapter();
           if (awaitsAllKinds) {
             Eventually.holds(
-                () -> "seed " + seed + ": only " + callers.succeeded + callers.faults,
+                () -> "seed " + seed + ": no success of " + missingKinds() + callers.faults,
                 BOUND,
-                this::haveAllSucceeded);
+                () -> missingKinds().isEmpty());
+            node.fallsSilent = true;
           }
           Pause.of(Duration.ofMillis(new Random(seed * 31).nextInt(800)));
         } finally {
@@ -179,11 +184,11 @@ final class EveryWaitEndsTest {
       }
     }
 
-    private boolean haveAllSucceeded() {
+    private List<String> missingKinds() {
       if (!container.committed.isEmpty()) {
         callers.succeeded.add("bean");
       }
-      return callers.succeeded.containsAll(KINDS);
+      return KINDS.stream().filter(kind -> !callers.succeeded.contains(kind)).toList();
     }
 
     /** Some connections are closed beside their client, and the others are left to it. */

@@ -42,6 +42,9 @@ final class FlakyNode implements AutoCloseable {
 
   final InMemoryCluster cluster = new InMemoryCluster();
 
+  /** Whether some calls get no response until the node is closed. */
+  volatile boolean fallsSilent;
+
   private final Selaras inside = cluster.connect();
   private final Transport service = inside.messaging().transport();
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -65,8 +68,8 @@ final class FlakyNode implements AutoCloseable {
       ApiCall call = callOf(exchange);
       if (call.target().segments().contains("events")) {
         follow(exchange, call);
-      } else if (chance.of(0.003)) {
-        TimeUnit.MINUTES.sleep(1); // until the node is closed
+      } else if (fallsSilent && chance.of(0.003)) {
+        TimeUnit.HOURS.sleep(1); // until the node is closed
       } else if (chance.of(0.02)) {
         respond(exchange, 429, problem("too-many-calls"));
       } else if (chance.of(0.02)) {
