@@ -66,7 +66,9 @@ final class ClusterSurvey {
         break;
       } else if (isBusy) {
         lastBusy = System.nanoTime();
-      } else if (System.nanoTime() - lastBusy >= survey.patience(afterFirst, lastBusy - begun)) {
+      } else if (System.nanoTime() - lastBusy >= survey.patience(afterFirst, lastBusy - begun)
+          && survey.awaitsOnlySilentNodes()) {
+        // checked again, since a member that has answered just now has also shortened the patience
         break;
       }
       ClusterCalls.pause(LOOK_AGAIN);
