@@ -16,6 +16,7 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
+import selaras.store.BulkAllowance;
 import selaras.store.ClusterClock;
 import selaras.store.SyncOverlap;
 import selaras.store.redis.sockets.RedisSockets;
@@ -36,10 +37,23 @@ final class ConnectionFactory implements AutoCloseable {
    * down, this takes another timeout, and its exception hides the exception of the call.
    */
   private static final class ServerConnections extends ConnectionPool {
-    ServerConnections(HostAndPort server, JedisClientConfig config, ConnectionPoolConfig limits) {
+    private final BulkAllowance allowance;
+
+    ServerConnections(
+        HostAndPort server,
+        JedisClientConfig config,
+        ConnectionPoolConfig limits,
+        BulkAllowance allowance) {
       super(
           new redis.clients.jedis.ConnectionFactory(new RedisSockets(server, config), config),
           limits);
+      this.allowance = allowance;
+    }
+
+    /** While the calls that hold the connections get more time, so do those that wait for them. */
+    @Override
+    public Connection borrowObject(Duration maxWait) throws Exception {
+      return super.borrowObject(allowance.extend(maxWait));
     }
 
     @Override
@@ -118,8 +132,9 @@ final class ConnectionFactory implements AutoCloseable {
 
   RedisServer server(
       HostAndPort address, Acknowledgement acknowledgement, Optional<RedisServer.Overlap> overlap) {
-    var pool = new ServerConnections(address, config, poolConfig());
-    return new RedisServer(address, pool, this, acknowledgement, overlap);
+    var allowance = new BulkAllowance(timeout(), System::nanoTime);
+    var pool = new ServerConnections(address, config, poolConfig(), allowance);
+    return new RedisServer(address, pool, allowance, this, acknowledgement, overlap);
   }
 
   /** Opens a connection that stays closed once it is, whereas Jedis would silently reconnect. */

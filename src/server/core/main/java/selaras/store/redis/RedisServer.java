@@ -121,6 +121,7 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
   RedisServer(
       HostAndPort address,
       ConnectionPool connections,
+      BulkAllowance allowance,
       ConnectionFactory shared,
       Acknowledgement acknowledgement,
       Optional<Overlap> overlap) {
@@ -131,7 +132,7 @@ final class RedisServer extends Combiner<RedisServer.Request, Object> implements
     this.acknowledgement = acknowledgement;
     this.overlap = overlap;
     this.scripts = new ServerScripts(address.toString());
-    this.allowance = new BulkAllowance(shared.timeout(), System::nanoTime);
+    this.allowance = allowance;
   }
 
   HostAndPort address() {
