@@ -452,7 +452,6 @@
               <skipITs>${own-nodes.skip}</skipITs>
               <groups>own-nodes &amp; ${own-nodes.tier}</groups>
               <excludedGroups>none()</excludedGroups>
-              <forkCount>2</forkCount>
               <reportsDirectory>${project.build.directory}/own-nodes-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/own-nodes-reports/failsafe-summary.xml</summaryFile>
               <systemPropertyVariables>
@@ -486,8 +485,8 @@
     </plugins>
   </build>
 
-  <!-- The tests of the upper tiers stop servers, so each JVM runs them one by one. The fault tests on the shared cluster
-       have one JVM: on two cores, two clusters that restart at once starve each other into elections. -->
+  <!-- The tests of the upper tiers stop servers, so each JVM runs them one by one. The second tier has one JVM at a time:
+       on two cores, two clusters that restart at once starve each other into elections and timeouts. -->
   <profiles>
     <profile>
       <id>faults</id>
