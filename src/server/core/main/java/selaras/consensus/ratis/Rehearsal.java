@@ -39,7 +39,13 @@ public final class Rehearsal {
   private static final int SERVERS = 3;
   private static final int LOST_LEADERS = 2;
   private static final int COMMANDS = 150;
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration READ_ATTEMPT = Duration.ofSeconds(20);
+
+  /**
+   * The limit for the whole rehearsal, which is as long as {@code recording.sh} waits for the node.
+   * On a busy machine, several leaders lose their term before those classes have been loaded.
+   */
+  private static final Duration BOUND = Duration.ofMinutes(10);
 
   private final Path dir;
   private final Supplier<Replicated> machines;
@@ -47,6 +53,7 @@ public final class Rehearsal {
   private final ElasticExecutor callbacks = new ElasticExecutor("rehearsal");
   private final Map<NodeId, RaftNode> running = new TreeMap<>();
   private final List<Peer> nodes;
+  private final long deadline = System.nanoTime() + BOUND.toNanos();
 
   private Rehearsal(Path dir, Supplier<Replicated> machines, byte[] command) throws IOException {
     this.dir = dir;
@@ -109,7 +116,7 @@ public final class Rehearsal {
             silence.plusMillis(500),
             COMMANDS,
             1 << 20,
-            BOUND,
+            READ_ATTEMPT,
             Optional.empty(),
             Optional.empty(),
             false,
@@ -139,12 +146,23 @@ public final class Rehearsal {
       await(consensus.barrier.await());
       last = consensus;
     }
-    return last.view(Optional.empty()).leader().orElseThrow();
+    return leaderKnownTo(last);
   }
 
-  private static void await(CompletableFuture<?> decided) {
+  /** An election can begin at any time, so this reads again until the server knows a leader. */
+  private NodeId leaderKnownTo(RaftNode server) {
+    while (true) {
+      Optional<NodeId> leader = server.view(Optional.empty()).leader();
+      if (leader.isPresent()) {
+        return leader.get();
+      }
+      await(server.barrier.await());
+    }
+  }
+
+  private void await(CompletableFuture<?> decided) {
     try {
-      decided.get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+      decided.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IllegalStateException("nothing is decided", e);
     } catch (InterruptedException e) {

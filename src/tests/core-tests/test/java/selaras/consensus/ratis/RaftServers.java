@@ -283,6 +283,7 @@ public final class RaftServers implements AutoCloseable {
     public volatile int count;
     volatile long millis;
     volatile boolean diskIsFull;
+    volatile CompletableFuture<?> mayApply = CompletableFuture.completedFuture(null);
 
     public Sum(int padding) {
       this.padding = new byte[padding];
@@ -295,6 +296,7 @@ public final class RaftServers implements AutoCloseable {
 
     @Override
     public byte[] apply(long index, byte[] command) {
+      mayApply.join();
       int next = count + 1;
       count = next;
       return ByteBuffer.allocate(Integer.BYTES).putInt(next).array();
