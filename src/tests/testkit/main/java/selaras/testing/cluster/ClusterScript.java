@@ -17,6 +17,9 @@ import selaras.testing.Processes;
 final class ClusterScript {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+  /** The script itself allows ten minutes to start a node, and ten to write the class archive. */
+  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(21);
+
   private final Path home;
   private final Consumer<Map<String, String>> settings;
 
@@ -46,13 +49,14 @@ final class ClusterScript {
   Optional<String> attempt(String... command) {
     List<String> line = new ArrayList<>(List.of("payara/cluster.sh"));
     line.addAll(List.of(command));
+    Duration timeout = line.contains("install") ? INSTALL_TIMEOUT : TIMEOUT;
     try {
       Path output = Files.createTempFile("cluster-", ".out");
       try {
         Process process = builder(line, output).start();
-        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
           process.destroy();
-          return Optional.of("no end within " + TIMEOUT);
+          return Optional.of("no end within " + timeout);
         }
         return process.exitValue() == 0
             ? Optional.empty()

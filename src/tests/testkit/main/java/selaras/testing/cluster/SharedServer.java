@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import selaras.testing.Directories;
 import selaras.testing.Ports;
@@ -94,16 +95,27 @@ public final class SharedServer {
     }
     install();
     if (!hasArchive()) {
-      throw new IllegalStateException("payara/cluster.sh install wrote no archive of the classes");
+      // the next attempt deletes the log
+      throw new IllegalStateException(
+          "payara/cluster.sh install wrote no class archive:\n" + recordingLog());
     }
   }
 
+  private static String recordingLog() throws IOException {
+    Optional<Path> log = fileEndingWith(".jsa.log");
+    return log.isPresent() ? Files.readString(log.get()) : "the recording left no log";
+  }
+
   private static boolean hasArchive() throws IOException {
+    return fileEndingWith(".jsa").isPresent();
+  }
+
+  private static Optional<Path> fileEndingWith(String suffix) throws IOException {
     if (!Files.exists(APP)) {
-      return false;
+      return Optional.empty();
     }
     try (Stream<Path> files = Files.list(APP)) {
-      return files.anyMatch(file -> file.toString().endsWith(".jsa"));
+      return files.filter(file -> file.toString().endsWith(suffix)).findAny();
     }
   }
 
